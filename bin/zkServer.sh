@@ -461,6 +461,7 @@ case $verb in
         ;;
     stop) stop ;;
     restart) has_config && prepare && stop && start ;;
+    reload) has_config && exec "$ZOOBINDIR/zabra" reload "$config" "${@:3}" ;;
     status) status ;;
     version)
         said=$("$ZOOBINDIR/zabra" version) || exit
@@ -471,7 +472,7 @@ case $verb in
         ;;
     print-cmd) prepare && print_command ;;
     *)
-        echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2
+        echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|reload|status|print-cmd}" >&2
         exit 1
         ;;
 esac

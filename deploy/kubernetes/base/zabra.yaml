@@ -18,6 +18,7 @@ spec:
       app.kubernetes.io/name: zabra
       app.kubernetes.io/instance: zabra
       app.kubernetes.io/component: server
+
 ---
 # Lets the servers read how many replicas their StatefulSet is to have, and nothing else.
 apiVersion: v1
@@ -63,6 +64,7 @@ data:
     server.1=zabra-0.zabra-headless:2888:3888;2181
     server.2=zabra-1.zabra-headless:2888:3888;2181
     server.3=zabra-2.zabra-headless:2888:3888;2181
+
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -98,6 +100,7 @@ subjects:
   - kind: ServiceAccount
     name: zabra
     namespace: default
+
 ---
 # Names for each pod, ready or not: servers must find each other before any of them is ready.
 apiVersion: v1
@@ -147,6 +150,7 @@ spec:
       port: 2181
       targetPort: client
       protocol: TCP
+
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -234,6 +238,9 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            # The server applies changed live keys and users by itself.
+            - name: ZABRA_SET_CONFIG_WATCH
+              value: "true"
           ports:
             - name: client
               containerPort: 2181

@@ -90,10 +90,18 @@ server.{{ add 101 $i }}={{ $full }}-observer-{{ $i }}.{{ $domain }}:2888:3888:ob
 
 {{/*
 What a pod must be replaced for. The servers learn from each other who votes, so a pod stays when only the number of
-replicas changes.
+replicas changes. The servers reload the live keys themselves, unless they are too old for that, or the bounds of the
+session timeout contradict each other.
 */}}
 {{- define "zabra.configOfPods" -}}
 {{- $config := include "zabra.config" . -}}
+{{- $min := regexFind "\nminSessionTimeout=.*" $config | trimPrefix "\nminSessionTimeout=" | int -}}
+{{- $max := regexFind "\nmaxSessionTimeout=.*" $config | trimPrefix "\nmaxSessionTimeout=" | int -}}
+{{- if and (le $min $max) (not (regexMatch "^0\\.[1-4]\\." (toString .Values.image.tag))) -}}
+{{- range regexFindAll "(?m)^[^#\r\n]+" (.Files.Get "files/live-keys.txt") -1 -}}
+{{- $config = regexReplaceAll (printf "(?m)\n%s$" .) $config "" -}}
+{{- end -}}
+{{- end -}}
 {{- if .Values.scaling -}}
 {{- regexReplaceAll "(?m)^server\\.[0-9]+=.*:3888;.*\n?" $config "" -}}
 {{- else -}}

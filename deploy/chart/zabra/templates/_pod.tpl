@@ -205,6 +205,9 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            # The server applies changed live keys and users by itself.
+            - name: ZABRA_SET_CONFIG_WATCH
+              value: "true"
             {{- if not $votes }}
             - name: ZABRA_SET_MEMBER_FIRST
               value: "101"

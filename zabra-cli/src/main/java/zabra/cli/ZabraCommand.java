@@ -47,6 +47,8 @@ import zabra.cli.load.LimitsCommand;
 import zabra.cli.load.SessionCommand;
 import zabra.cli.load.TopCommand;
 import zabra.cli.load.WhoCommand;
+import zabra.cli.settings.CertificatesCommand;
+import zabra.cli.settings.ReloadCommand;
 import zabra.cli.shell.ShellCommand;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
@@ -88,6 +90,7 @@ final class ZabraCommand implements Runnable {
                             List.of(
                                     DevCommand.class,
                                     ServerCommand.class,
+                                    ReloadCommand.class,
                                     StopCommand.class,
                                     StatusCommand.class,
                                     CheckCommand.class,
@@ -111,7 +114,9 @@ final class ZabraCommand implements Runnable {
                                     SessionCommand.class,
                                     LimitsCommand.class,
                                     AskCommand.class)),
-                    new Task("Protect the tree", List.of(AccessCommand.class)),
+                    new Task(
+                            "Protect the tree",
+                            List.of(AccessCommand.class, CertificatesCommand.class)),
                     new Task(
                             "Back up and recover",
                             List.of(
@@ -183,7 +188,7 @@ final class ZabraCommand implements Runnable {
             text.append("%n%s:%n".formatted(task.heading()));
             for (Class<?> type : task.commands()) {
                 Command command = type.getAnnotation(Command.class);
-                text.append("  %-12s%s%n".formatted(command.name(), command.description()[0]));
+                text.append("  %-14s%s%n".formatted(command.name(), command.description()[0]));
             }
         }
         return text.toString();

@@ -29,6 +29,9 @@ final class InProcessEnsemble implements AutoCloseable {
     /** The values of the server lines, which a test may change before a start. */
     final Map<Integer, String> lines = new TreeMap<>();
 
+    /** The system properties that the servers see. */
+    final Properties flags = new Properties();
+
     private final Path home;
     private final IntFunction<List<String>> settings;
     private final List<Integer> ports;
@@ -91,27 +94,30 @@ final class InProcessEnsemble implements AutoCloseable {
     /** Does not wait for a quorum. */
     void launch(ServerEnvironment environment, int... sids) throws Exception {
         for (int sid : sids) {
-            Path data = Files.createDirectories(file(sid).getParent());
-            Files.writeString(data.resolve("myid"), sid + "\n");
-            List<String> all =
-                    new ArrayList<>(
-                            List.of(
-                                    "dataDir=" + data,
-                                    "initLimit=10",
-                                    "syncLimit=5",
-                                    "preAllocSize=64",
-                                    "admin.enableServer=false"));
-            if (!lines.get(sid).contains(";")) {
-                all.add("clientPort=" + clientPort(sid));
-            }
-            all.addAll(settings.apply(sid));
-            lines.forEach((id, line) -> all.add("server." + id + "=" + line));
             ServerConfig config =
-                    ConfigReader.of(Map.of(), new Properties())
-                            .read(Files.write(file(sid), all), List.of())
-                            .withFile();
+                    ConfigReader.of(Map.of(), flags).read(write(sid), List.of()).withFile();
             running.put(sid, ZabraServer.start(config, environment));
         }
+    }
+
+    /** Writes the zoo.cfg with the present settings. */
+    Path write(int sid) throws IOException {
+        Path data = Files.createDirectories(file(sid).getParent());
+        Files.writeString(data.resolve("myid"), sid + "\n");
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                "dataDir=" + data,
+                                "initLimit=10",
+                                "syncLimit=5",
+                                "preAllocSize=64",
+                                "admin.enableServer=false"));
+        if (!lines.get(sid).contains(";")) {
+            all.add("clientPort=" + clientPort(sid));
+        }
+        all.addAll(settings.apply(sid));
+        lines.forEach((id, line) -> all.add("server." + id + "=" + line));
+        return Files.write(file(sid), all);
     }
 
     ZabraClient connect(int sid, String... users) throws InterruptedException {

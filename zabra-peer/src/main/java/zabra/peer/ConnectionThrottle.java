@@ -66,16 +66,15 @@ public final class ConnectionThrottle {
         return options.weighted() ? options.tokens() * options.globalWeight() : options.tokens();
     }
 
-    public Options options() {
-        return options;
-    }
-
     /** Changes the settings. The tokens that are missing from the bucket stay missing. */
     public synchronized void change(Options next) {
         int before = capacity;
         options = next;
         capacity = capacity(next);
         tokens = Math.clamp(tokens + capacity - before, 0, Math.max(0, capacity));
+        if (next.tokens() <= 0 || next.freezeMillis() < 0) {
+            dropProbability = 0;
+        }
     }
 
     /**

@@ -119,6 +119,17 @@ public final class Peer {
         return lane;
     }
 
+    /**
+     * Applies other limits. The tick, the extensions and the size of the memory budget must stay.
+     * Any thread.
+     */
+    public void change(PeerOptions options, int txnBytesMax) {
+        replica.change(options.replica(), txnBytesMax);
+        shared.budget().change(options.memory());
+        connections.change(options.requests(), options.admission());
+        throttle.change(options.throttle());
+    }
+
     public List<Lane> lanes() {
         return List.copyOf(lanes);
     }

@@ -6,7 +6,6 @@ import java.util.Set;
 import zabra.network.client.EventLoops;
 import zabra.peer.PeerOptions;
 import zabra.peer.exchange.Extensions;
-import zabra.peer.limits.AdmissionLimits;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.limits.RequestLimits;
@@ -16,6 +15,7 @@ import zabra.server.config.ReaperConfig;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SessionConfig;
+import zabra.server.monitoring.RuntimeLimits;
 import zabra.tree.prepare.PrepareOptions;
 
 /** Derives the options of a peer and its memory budget from the configuration. */
@@ -80,10 +80,7 @@ public final class PeerLimits {
                         config.auth().enforceEnabled()
                                 ? Set.copyOf(config.auth().enforceSchemes())
                                 : Set.of()),
-                new AdmissionLimits(
-                        sessions.timeoutMillisMin(),
-                        sessions.timeoutMillisMax(),
-                        requests.largeBytesMax()),
+                RuntimeLimits.of(config).admission(),
                 config.connections().throttle(),
                 memory,
                 new Extensions.Options(

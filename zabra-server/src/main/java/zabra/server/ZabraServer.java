@@ -23,6 +23,7 @@ import zabra.server.admin.AdminPages;
 import zabra.server.capacity.CapacityMonitor;
 import zabra.server.checklist.OwnFacts;
 import zabra.server.checklist.RootAcl;
+import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.Console;
@@ -53,16 +54,23 @@ import zabra.server.load.SessionControl;
 import zabra.server.load.TenantLimitLog;
 import zabra.server.metrics.ChartSamples;
 import zabra.server.metrics.LiveServerStatus;
+import zabra.server.operations.Operations;
 import zabra.server.ports.AuthProviders;
 import zabra.server.ports.ClientPorts;
 import zabra.server.ports.HttpPorts;
 import zabra.server.ports.LocalAccess;
+import zabra.server.reload.ClientShutOut;
+import zabra.server.reload.FileWatch;
+import zabra.server.reload.MemberProofs;
+import zabra.server.reload.Reloader;
 import zabra.server.run.Fatal;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaThread;
 import zabra.server.scaling.ScalingAdapter;
 import zabra.server.scaling.VoterScaling;
+import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
+import zabra.server.survey.ReportSource;
 import zabra.server.words.FourLetterWords;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.X509AuthProvider;
@@ -80,7 +88,10 @@ public final class ZabraServer implements AutoCloseable {
     /** Without the stored members. */
     private final ServerConfig configured;
 
+    /** As at the start, for the keys that are not live. */
     private final ServerConfig config;
+
+    private final PresentSettings settings;
     private final ServerEnvironment environment;
     private final CloseStack parts;
     private final Fatal fatal = new Fatal();
@@ -132,6 +143,7 @@ public final class ZabraServer implements AutoCloseable {
         StartInputs inputs = claimDirectories();
 
         config = inputs.config();
+        settings = new PresentSettings(inputs);
         disks = new ServerStorage(config, environment.disks(), events, fatal);
         parts.push(disks::stopSnapshots);
 
@@ -158,8 +170,8 @@ public final class ZabraServer implements AutoCloseable {
                         environment.heapPolicy(),
                         peer.replica()::setHeapFull,
                         peer.budget()::storedBytes);
-        status = new LiveServerStatus(config, peer, clock, events, disks.stats(), heap);
-        FourLetterWords words = new FourLetterWords(status, config);
+        status = new LiveServerStatus(settings, peer, clock, events, disks.stats(), heap);
+        FourLetterWords words = new FourLetterWords(status, settings);
         SaslServers sasl = inputs.logins().clients().orElse(null);
         TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls, peer.access());
         members = newMemberRequests();
@@ -168,15 +180,16 @@ public final class ZabraServer implements AutoCloseable {
         listener = new ClientListener(loops, config.connections(), entrance, x509, sasl);
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
-        capacity = new CapacityMonitor(config, peer, listener, certificates, clock);
+        capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
         forecast = newForecast(certificates);
-        facts = new OwnFacts(config, status, peer, events, disks, forecast, clock);
+        facts = new OwnFacts(settings, status, peer, events, disks, forecast, clock);
         status.connect(loops, listener, ports, capacity, facts::hiddenFaults);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
         samples = new ChartSamples(status, peer.replica().stats().writes(), clock);
         access = newAccess();
         console = newConsole(browser, certificates);
+        settings.applyWith(liveParts(x509)::apply);
     }
 
     /**
@@ -315,14 +328,37 @@ public final class ZabraServer implements AutoCloseable {
                 events.audit());
     }
 
+    private LiveParts liveParts(X509AuthProvider x509) {
+        return new LiveParts(
+                environment,
+                peer,
+                listener,
+                x509,
+                disks.snapshots(),
+                ports,
+                pages,
+                Optional.ofNullable(member));
+    }
+
+    private Reloader newReloader() {
+        ReportSource others = dispatcher.membersFor(Caller.localUser());
+        return new Reloader(
+                members.ownId(),
+                settings,
+                forecast,
+                status.member().map(own -> new MemberProofs(settings, member, peer, own, others)),
+                new ClientShutOut(listener, pages, settings),
+                next -> PeerLimits.warnings(next, PeerLimits.heapBytes(environment)));
+    }
+
     private Forecast newForecast(Certificates certificates) {
-        NextStart next = new NextStart(config, status, disks, certificates);
+        NextStart next = new NextStart(settings, status, disks, certificates);
         return new Forecast(peer, status, disks, next, environment.clock());
     }
 
     private Dispatcher newDispatcher(TreeBrowser browser) {
         Rights rights =
-                new Rights(config, peer.connections()::isAdministrator, browser::showsMembers);
+                new Rights(settings, peer.connections()::isAdministrator, browser::showsMembers);
         return new Dispatcher(rights, status, events.audit(), members);
     }
 
@@ -350,7 +386,7 @@ public final class ZabraServer implements AutoCloseable {
 
         return Optional.of(
                 new Console(
-                        config,
+                        settings,
                         status,
                         listener,
                         browser,
@@ -369,7 +405,7 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(events.sessionFile());
         startReports();
         RootAcl.warning(config, status.rootAcl()).ifPresent(LOG::warn);
-        ServerBeans beans = new ServerBeans(status, config);
+        ServerBeans beans = new ServerBeans(status, settings);
         parts.push(beans);
         events.audit()
                 .watch(() ->
@@ -450,7 +486,20 @@ public final class ZabraServer implements AutoCloseable {
         handlers.bindStatus(facts, capacity, samples);
         handlers.bindLoad(new SessionControl(peer, listener, clock), clock);
         handlers.bindAccess(access);
-        handlers.bindDiagnostics(config, status, clock);
+        Reloader reloader = newReloader();
+        handlers.bindReload(reloader);
+        if (config.monitor().source().filter(ConfigSource::isWatched).isPresent()) {
+            FileWatch watch =
+                    new FileWatch(
+                            settings,
+                            reloader,
+                            () ->
+                                    dispatcher.audit(
+                                            Caller.localUser(), Operations.RELOAD.call(), true));
+            watch.start();
+            parts.push(watch);
+        }
+        handlers.bindDiagnostics(settings, status, clock);
         peer.connections()
                 .administer(new ZnodeEntrance(dispatcher), config.monitor().administrators());
         new QuorumEntrance(dispatcher).addTo(members);

@@ -128,6 +128,8 @@ final class ModulesTest {
                                     "zabra.bench",
                                     "software.amazon.awssdk",
                                     "com.exceptionfactory.jagged",
+                                    "org.wildfly.security.x500",
+                                    "javax.security.auth.x500",
                                     "javax.crypto.spec",
                                     "javax.net.ssl")),
                     Map.entry(

@@ -151,4 +151,24 @@ final class ConfigTest {
                 .ifPresent(member -> assertThat(member.syncLimit() * tick).isBetween(2_000, 3_000));
         assertThat(loaded.config().sessions().timeoutMillisMax()).isEqualTo(60_000);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "config: {maxClientCnxns: 200, maxCnxns: 900, jute.maxbuffer: 4194304} | false",
+                "config: {maxSessionTimeout: 90000, 4lw.commands.whitelist: '*'} | false",
+                "config: {maxClientCnxns: many} | true",
+                "config: {minSessionTimeout: 90000} | true",
+                "config: {syncLimit: 6} | true"
+            })
+    void onlyValidLiveKeysLeaveThePodsAlone(String values, boolean replaced) throws Exception {
+        List<JsonNode> after = Chart.render(Chart.NEW_CLUSTER, values);
+        List<JsonNode> before = Chart.render(Chart.NEW_CLUSTER, "");
+        assertThat(
+                        Deploy.find(after, "StatefulSet", "zabra")
+                                .equals(Deploy.find(before, "StatefulSet", "zabra")))
+                .isNotEqualTo(replaced);
+        assertThat(read(before, "zabra", 0).source().orElseThrow().isWatched()).isTrue();
+    }
 }

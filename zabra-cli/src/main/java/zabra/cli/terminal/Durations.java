@@ -26,6 +26,13 @@ public abstract class Durations implements ITypeConverter<Duration> {
         }
     }
 
+    /** A bare number counts days. */
+    public static final class Days extends Durations {
+        public Days() {
+            super(Duration.ofDays(1));
+        }
+    }
+
     /** A bare number counts milliseconds. */
     public static final class Millis extends Durations {
         public Millis() {

@@ -57,6 +57,9 @@ final class Following implements Phase {
     private boolean movable;
     private boolean broken;
 
+    /** Only a leader that sends probes accepts a repeated FOLLOWERINFO. */
+    private boolean probed;
+
     /**
      * @param link to the leader, which has sent UPTODATE
      * @param ranges whether one acknowledgement, and one commit, covers all before it
@@ -213,6 +216,21 @@ final class Following implements Phase {
         }
     }
 
+    private void probe(long round, long target) {
+        if (!probed) {
+            probed = true;
+            reportPreference();
+        }
+        member.effects().probe(target, problem -> link.send(new Probed(round, target, problem)));
+    }
+
+    /** Tells the leader a preference that may have changed since this server has connected. */
+    void reportPreference() {
+        if (probed && !observes && member.preferences().hasChanged()) {
+            link.send(Introduction.by(member, false));
+        }
+    }
+
     private void handle(QuorumMessage message) throws Breach {
         switch (message) {
             case Proposal m -> proposals.propose(m);
@@ -235,11 +253,7 @@ final class Following implements Phase {
             case Heartbeats m -> watch.configure(m);
             case Sync _, Revalidated _ -> member.effects().fromLeader(message);
             case MoveAnswer m when !movers.isEmpty() -> movers.remove().accept(m);
-            case Probe(long round, long target) when ranges ->
-                    member.effects()
-                            .probe(
-                                    target,
-                                    problem -> link.send(new Probed(round, target, problem)));
+            case Probe(long round, long target) when ranges -> probe(round, target);
             case Prepare m when ranges -> {
                 if (!leaderChange.prepare(m)) {
                     throw new Breach("it sent " + m + " in epoch " + epoch);

@@ -26,13 +26,17 @@ record Introduction(
         long acceptedEpoch,
         Optional<LeaderPreference> preference,
         boolean probes) {
+    Introduction withPreference(Optional<LeaderPreference> other) {
+        return new Introduction(sid, follower, ranges, heartbeats, acceptedEpoch, other, probes);
+    }
+
     /** The first message of this server. */
     static QuorumMessage by(PhaseContext member, boolean observes) {
         long acceptedEpoch = member.history().acceptedEpoch();
         LearnerInfo info =
                 LearnerInfo.withRanges(member.options().sid(), member.roster().current().version())
                         .withHeartbeats(member.failover().isEnabled())
-                        .withPreference(Optional.of(member.options().preference()))
+                        .withPreference(Optional.of(member.preferences().own()))
                         .withProbes();
         return observes
                 ? new ObserverInfo(acceptedEpoch, info)

@@ -196,6 +196,9 @@ final class Leading implements Phase, Leader {
         } else if (message instanceof Probed answer) {
             stepDown.probed(learner, answer);
             links.answered(learner.sid(), answer);
+        } else if (message instanceof QuorumMessage.FollowerInfo repeated
+                && learner.supportsProbes()) {
+            learner.setPreference(repeated.info().preference());
         } else if (message instanceof MoveLeader request) {
             moveLeader(request, learner::send);
         } else {

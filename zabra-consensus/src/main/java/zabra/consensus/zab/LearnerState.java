@@ -115,6 +115,10 @@ final class LearnerState implements Leader.Learner {
         return introduction.preference();
     }
 
+    void setPreference(Optional<LeaderPreference> preference) {
+        introduction = introduction.withPreference(preference);
+    }
+
     @Override
     public long servingSince() {
         return servingSince;

@@ -9,6 +9,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.handover.LinkProbes;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.Notification;
@@ -330,6 +331,14 @@ public final class Zab implements Consensus {
             case Leading leading -> leading.moveLeader(request, answer);
             case Following following -> following.moveLeader(request, answer);
             default -> answer.accept(new MoveAnswer(MoveVerdict.NO_LEADER, options.sid()));
+        }
+    }
+
+    /** A leader before release 0.5.0 learns the new preference when this server joins it again. */
+    public void setPreference(LeaderPreference preference) {
+        if (roles.preferences().change(preference)
+                && roles.phase() instanceof Following following) {
+            following.reportPreference();
         }
     }
 

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ import zabra.protocol.Id;
  */
 final class ClientHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
+
+    /** Without {@code srvr}, which every {@code zabra} command sends. */
+    private static final Set<String> MONITOR_WORDS = Set.of("mntr", "ruok", "stat", "isro");
 
     private final ClientListener listener;
     private final LoopContext loop;
@@ -106,6 +110,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
+    private void noteMonitor(String word) {
+        if (!secure && MONITOR_WORDS.contains(word) && !connection.isLocal()) {
+            listener.recent().add(RecentClients.Client.monitor(transport.remoteHost(), word));
+        }
+    }
+
     private Words.Sender sender(Channel channel) {
         return new Words.Sender(
                 connection.remoteAddress(),
@@ -138,6 +148,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
             } else if (firstLength == 4 + listener.words().argumentBytes(word)) {
                 long argument = firstLength == 12 ? ByteBuffer.wrap(first).getLong(4) : 0;
                 answering = true;
+                noteMonitor(listener.words().name(word));
                 bytes.skipBytes(bytes.readableBytes());
                 ctx.channel().config().setAutoRead(false);
                 listener.answerWord(
@@ -182,6 +193,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
             sessionlessTimeout.cancel(false);
         }
         if (connection != null) {
+            if (connection.sessionId() != 0 && !connection.isLocal()) {
+                listener.recent().add(RecentClients.Client.of(connection));
+            }
             transport.release();
             connection.onClosed();
             listener.closed(connection);

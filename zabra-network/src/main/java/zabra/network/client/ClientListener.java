@@ -47,10 +47,11 @@ public final class ClientListener {
     private static final int BACKLOG = 4096;
 
     private final EventLoops loops;
-    private final ConnectionOptions limits;
+
     private final Words words;
     private final X509AuthProvider x509;
-    private final SaslServers sasl;
+    private volatile SaslServers sasl;
+    private final RecentClients recent = new RecentClients();
     private final ConnectionLimits admission;
     private final ConcurrentHashMap<ClientConnection, EventExecutor> connections =
             new ConcurrentHashMap<>();
@@ -74,7 +75,6 @@ public final class ClientListener {
             SaslServers sasl) {
         this.loops = loops;
 
-        this.limits = limits;
         this.admission = new ConnectionLimits(limits, FileHandles.forClients());
         this.words = words;
 
@@ -252,7 +252,7 @@ public final class ClientListener {
     }
 
     ConnectionOptions limits() {
-        return limits;
+        return admission.options();
     }
 
     void opened(ClientConnection connection, EventExecutor lane) {
@@ -299,14 +299,15 @@ public final class ClientListener {
         return connections.keySet();
     }
 
-    /** {@code maxClientCnxns}, as it is now. */
-    public int perClientMax() {
-        return admission.perClientMax();
+    /** The clients and monitors that have left. */
+    public RecentClients recent() {
+        return recent;
     }
 
-    /** 0 for no limit. Applies to those that connect from now on. */
-    public void changePerClientMax(int max) {
-        admission.changePerClientMax(max);
+    /** Applies to clients that connect from now on. The arguments are those of the constructor. */
+    public void change(ConnectionOptions limits, SaslServers logins) {
+        admission.change(limits);
+        sasl = logins;
     }
 
     /**

@@ -34,8 +34,7 @@ final class ConnectionLimits extends ChannelInboundHandlerAdapter {
      */
     private static final int LEAVING_MAX = 16;
 
-    private final ConnectionOptions limits;
-    private volatile int perClientMax;
+    private volatile ConnectionOptions limits;
     private final int handles;
     private final ConcurrentHashMap<InetAddress, Integer> perClient = new ConcurrentHashMap<>();
     private final AtomicInteger open = new AtomicInteger();
@@ -49,18 +48,18 @@ final class ConnectionLimits extends ChannelInboundHandlerAdapter {
      */
     ConnectionLimits(ConnectionOptions limits, int handles) {
         this.limits = limits;
-        this.perClientMax = limits.perClientMax();
+
         this.handles = handles;
     }
 
-    /** {@code maxClientCnxns}. Any thread. */
-    int perClientMax() {
-        return perClientMax;
+    /** Any thread. */
+    ConnectionOptions options() {
+        return limits;
     }
 
     /** Applies to those that come from now on. Any thread. */
-    void changePerClientMax(int max) {
-        perClientMax = max;
+    void change(ConnectionOptions next) {
+        limits = next;
     }
 
     /** Connections refused for a limit, since start. Any thread. */
@@ -88,15 +87,16 @@ final class ConnectionLimits extends ChannelInboundHandlerAdapter {
 
     /** Why not; null where it may stay. */
     private String refusal(InetAddress client, int total, int ofClient) {
-        if (limits.totalMax() > 0 && total > limits.totalMax()) {
-            return "Too many connections - max is " + limits.totalMax();
+        ConnectionOptions now = limits;
+        if (now.totalMax() > 0 && total > now.totalMax()) {
+            return "Too many connections - max is " + now.totalMax();
         }
         if (total > handles) {
             return "Too many connections - max is "
                     + handles
                     + " for this limit of open files (ulimit -n)";
         }
-        int max = perClientMax;
+        int max = now.perClientMax();
         if (max > 0 && ofClient > max) {
             return "Too many connections from " + client + " - max is " + max;
         }

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import zabra.network.timer.ChannelTimer;
 import zabra.protocol.MarshallingException;
@@ -30,7 +31,8 @@ final class AskingHandler extends ChannelInboundHandlerAdapter {
     /** A server that does not authenticate sends its first message at once, if it has any. */
     private static final int SILENCE_MILLIS = 1000;
 
-    private final boolean demands;
+    private final BooleanSupplier demands;
+    private final Runnable passedAnonymous;
     private final AuthSteps steps;
     private final Consumer<String> refused;
 
@@ -49,11 +51,18 @@ final class AskingHandler extends ChannelInboundHandlerAdapter {
     /**
      * @param election whether this is the election port
      * @param demands whether a server that does not authenticate is refused
+     * @param passedAnonymous runs if such a server is accepted
      * @param refused takes the reason, for the operator
      */
-    AskingHandler(boolean election, boolean demands, AuthSteps steps, Consumer<String> refused) {
+    AskingHandler(
+            boolean election,
+            BooleanSupplier demands,
+            Runnable passedAnonymous,
+            AuthSteps steps,
+            Consumer<String> refused) {
         this.introduction = election ? new InitialMessageDecoder() : null;
         this.demands = demands;
+        this.passedAnonymous = passedAnonymous;
         this.steps = steps;
         this.refused = refused;
     }
@@ -98,7 +107,7 @@ final class AskingHandler extends ChannelInboundHandlerAdapter {
                                 ? "it tests this port; "
                                 : "it claims to be server " + first.sid() + "; ";
                 introduction = null;
-                if (!demands) {
+                if (!demands.getAsBoolean()) {
                     ChannelTimer.schedule(
                             ctx.channel(),
                             Duration.ofMillis(SILENCE_MILLIS),
@@ -154,19 +163,20 @@ final class AskingHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void passSilent(ChannelHandlerContext ctx) {
-        if (!over && !input.isReadable()) {
-            handOver(ctx);
+        if (!over && !authenticates && !input.isReadable()) {
+            pass(ctx);
         }
     }
 
     /** It does not authenticate. */
     private void pass(ChannelHandlerContext ctx) {
-        if (demands) {
+        if (demands.getAsBoolean()) {
             refuse(
                     ctx,
                     "it does not authenticate; set quorum.auth.learnerRequireSasl=true there, and"
                             + " check its credentials");
         } else {
+            passedAnonymous.run();
             handOver(ctx);
         }
     }

@@ -2,12 +2,15 @@ package zabra.network.quorum;
 
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.network.sasl.QuorumLogins;
 import zabra.peer.ensemble.Contact;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
@@ -33,6 +36,8 @@ public final class QuorumNetwork {
     private final long sid;
     private final Supplier<Membership> membership;
     private final QuorumOptions options;
+    private final QuorumTls tls;
+    private final QuorumSasl sasl;
     private final QuorumLoop loop;
     private final Resolver resolver;
     private final ServerConnections connections;
@@ -68,6 +73,8 @@ public final class QuorumNetwork {
         this.sid = sid;
         this.membership = membership;
         this.options = options;
+        this.tls = tls;
+        this.sasl = sasl;
         this.loop = new QuorumLoop(fatal);
         this.resolver = new Resolver(loop, names);
         this.connections =
@@ -121,6 +128,35 @@ public final class QuorumNetwork {
     public void move(Member self) {
         electionPort.move(electionAddresses(self));
         quorumPort.move(quorumAddresses(self));
+    }
+
+    /**
+     * Changes the TLS modes and the logins. An argument is empty if the server has started without
+     * that protection.
+     */
+    public void change(Optional<QuorumTlsOptions> modes, Optional<QuorumLogins> logins) {
+        loop.execute(() -> {
+            modes.ifPresent(tls::change);
+            logins.ifPresent(sasl::change);
+        });
+    }
+
+    /**
+     * Opens a new connection to both ports of a member, as this server would after {@link #change}.
+     *
+     * @return the problem, or the empty string
+     */
+    public CompletableFuture<String> probe(
+            long member, Optional<QuorumTlsOptions> modes, Optional<QuorumLogins> logins) {
+        QuorumTls triedTls = modes.map(tls::with).orElse(QuorumTls.OFF);
+        QuorumSasl triedSasl = logins.map(sasl::with).orElse(QuorumSasl.OFF);
+        CompletableFuture<String> problem = new CompletableFuture<>();
+        connections.probePorts(
+                member,
+                dialer(ServerPort.Kind.ELECTION, triedTls, triedSasl),
+                dialer(ServerPort.Kind.QUORUM, triedTls, triedSasl),
+                problem::complete);
+        return problem;
     }
 
     /** Listens on these addresses, where port 0 means any. */

@@ -23,7 +23,9 @@ public final class QuorumSasl {
     private final RefusalLog refusals = new RefusalLog(System::nanoTime, LOG::warn);
 
     /** Null where nobody asks. */
-    private final QuorumLogins logins;
+    private QuorumLogins logins;
+
+    private final OpenChannels open = new OpenChannels();
 
     private final int timeoutMillis;
 
@@ -39,6 +41,18 @@ public final class QuorumSasl {
         return new QuorumSasl(logins, timeoutMillis);
     }
 
+    /** A copy with other logins, for a probe. Any thread. */
+    QuorumSasl with(QuorumLogins other) {
+        return new QuorumSasl(other, timeoutMillis);
+    }
+
+    /** Changes the logins, and closes the connections that do not fit the new modes. */
+    void change(QuorumLogins next) {
+        boolean switched = logins.proves() != next.proves();
+        logins = next;
+        open.close(switched, next.demands());
+    }
+
     /** A server connected to this one. The channel has no handler above TLS yet. */
     void accepted(Channel channel, ServerPort.Kind port) {
         if (logins == null) {
@@ -48,7 +62,8 @@ public final class QuorumSasl {
                 .addLast(
                         new AskingHandler(
                                 port == ServerPort.Kind.ELECTION,
-                                logins.demands(),
+                                () -> logins.demands(),
+                                () -> open.unprotected.add(channel),
                                 new AuthSteps(THREADS, logins::accept),
                                 line(channel, "Refused %s at the %s port: ", port)));
     }
@@ -59,13 +74,18 @@ public final class QuorumSasl {
      * @param host the other server's, as the config or its last call names it
      */
     void connected(Channel channel, ServerPort.Kind port, String host) {
-        if (logins != null && logins.proves()) {
+        QuorumLogins present = logins;
+        if (present == null) {
+            return;
+        }
+        open.dialed.add(channel);
+        if (present.proves()) {
             channel.pipeline()
                     .addLast(
                             new ProvingHandler(
                                     port == ServerPort.Kind.ELECTION,
                                     timeoutMillis,
-                                    new AuthSteps(THREADS, () -> logins.connect(host)),
+                                    new AuthSteps(THREADS, () -> present.connect(host)),
                                     line(channel, "Cannot log in to %s, the %s port: ", port)));
         }
     }

@@ -13,7 +13,7 @@ import zabra.network.tls.TlsPort;
 /** Whether and how a connection between servers begins with TLS. Loop only. */
 public final class QuorumTls {
     /** Servers speak plain text. */
-    public static final QuorumTls OFF = new QuorumTls(null, null);
+    public static final QuorumTls OFF = new QuorumTls(null, null, false, PortMode.PLAIN);
 
     /** More than there are servers. */
     private static final int HANDSHAKES_MAX = 64;
@@ -21,12 +21,27 @@ public final class QuorumTls {
     /** Null where plain text is all that is taken. */
     private final TlsPort port;
 
-    /** Null where this server speaks plain text when it connects. */
+    /** Null without a certificate. */
     private final TlsDialer dialer;
 
-    private QuorumTls(TlsPort port, TlsDialer dialer) {
-        this.port = port;
-        this.dialer = dialer;
+    private final Supplier<TlsContext> context;
+    private final Handshakes handshakes;
+    private final OpenChannels open = new OpenChannels();
+    private boolean calls;
+    private PortMode accepts;
+
+    private QuorumTls(
+            Supplier<TlsContext> context, Handshakes handshakes, boolean calls, PortMode accepts) {
+        this.context = context;
+        this.handshakes = handshakes;
+        this.calls = calls;
+        this.accepts = accepts;
+        port =
+                context == null
+                        ? null
+                        : new TlsPort(
+                                context, handshakes, _ -> this.accepts.takesPlain(), Caller.SERVER);
+        dialer = context == null ? null : new TlsDialer(context, handshakes);
     }
 
     /**
@@ -34,10 +49,20 @@ public final class QuorumTls {
      */
     public static QuorumTls of(Supplier<TlsContext> context, boolean calls, PortMode accepts) {
         // With threads of their own: no storm of clients delays a vote.
-        Handshakes handshakes = new Handshakes(HANDSHAKES_MAX);
-        return new QuorumTls(
-                new TlsPort(context, handshakes, accepts.takesPlain(), Caller.SERVER),
-                calls ? new TlsDialer(context, handshakes) : null);
+        return new QuorumTls(context, new Handshakes(HANDSHAKES_MAX), calls, accepts);
+    }
+
+    /** A copy with other modes, for a probe. Any thread. */
+    QuorumTls with(QuorumTlsOptions options) {
+        return new QuorumTls(context, handshakes, options.calls(), options.accepts());
+    }
+
+    /** Changes the modes, and closes the connections that do not fit the new modes. */
+    void change(QuorumTlsOptions options) {
+        boolean switched = calls != options.calls();
+        calls = options.calls();
+        accepts = options.accepts();
+        open.close(switched, !accepts.takesPlain());
     }
 
     /**
@@ -49,7 +74,14 @@ public final class QuorumTls {
         if (port == null) {
             ready.accept(channel);
         } else {
-            port.greet(channel, (served, _, _) -> ready.accept(served));
+            port.greet(
+                    channel,
+                    (served, secure, _) -> {
+                        if (!secure) {
+                            open.unprotected.add(served);
+                        }
+                        ready.accept(served);
+                    });
         }
     }
 
@@ -59,10 +91,13 @@ public final class QuorumTls {
      * @param host the other server's, as the config names it
      */
     void connected(Channel channel, String host, int number, TlsDialer.Outcome outcome) {
-        if (dialer == null) {
-            outcome.secured();
-        } else {
+        if (dialer != null) {
+            open.dialed.add(channel);
+        }
+        if (calls) {
             dialer.begin(channel, host, number, outcome);
+        } else {
+            outcome.secured();
         }
     }
 }

@@ -61,9 +61,14 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
         return entries.stream().anyMatch(each -> each.getLoginModuleName().endsWith(KERBEROS));
     }
 
+    /** The options of the first login module. */
+    Map<String, ?> options() {
+        return entries.getFirst().getOptions();
+    }
+
     /** The first login module's; empty where it has none. */
     String option(String key) {
-        Object value = entries.getFirst().getOptions().get(key);
+        Object value = options().get(key);
         return value == null ? "" : value.toString();
     }
 

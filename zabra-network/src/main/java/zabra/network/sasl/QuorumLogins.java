@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.slf4j.Logger;
@@ -31,13 +33,24 @@ public final class QuorumLogins {
     private final SaslLogin learner;
 
     private final Optional<String> ownLoginProblem;
+    private final Sections sections;
+
+    /**
+     * What the JAAS file has said, so that a reload can compare two readings. It has passwords.
+     *
+     * @param accepted the passwords by user, or the Kerberos options under the empty name
+     * @param own the options of this server's login; empty if the server does not log in
+     */
+    private record Sections(Map<String, ?> accepted, Map<String, ?> own) {}
 
     private QuorumLogins(
             QuorumSaslOptions options,
             Supplier<Set<String>> hosts,
             Acceptor acceptor,
             SaslLogin learner,
-            Optional<String> ownLoginProblem) {
+            Optional<String> ownLoginProblem,
+            Sections sections) {
+        this.sections = sections;
         this.ownLoginProblem = ownLoginProblem;
         this.options = options;
         this.hosts = hosts;
@@ -54,12 +67,20 @@ public final class QuorumLogins {
     public static QuorumLogins start(QuorumSaslOptions options, Supplier<Set<String>> hosts)
             throws IOException {
         JaasSection server = section(options, options.serverSection());
+        Map<String, String> users = server.isKerberos() ? Map.of() : users(options, server);
         Acceptor acceptor =
                 server.isKerberos()
                         ? Acceptor.byKerberos(server)
-                        : Acceptor.byPasswords(users(options, server), DIGEST);
+                        : Acceptor.byPasswords(users, DIGEST);
+        Map<String, ?> accepted = server.isKerberos() ? Map.of("", server.options()) : users;
         if (!options.proves()) {
-            return new QuorumLogins(options, hosts, acceptor, null, Optional.empty());
+            return new QuorumLogins(
+                    options,
+                    hosts,
+                    acceptor,
+                    null,
+                    Optional.empty(),
+                    new Sections(accepted, Map.of()));
         }
         JaasSection learner = section(options, options.learnerSection());
         if (!learner.isKerberos() && learner.option("username").isEmpty()) {
@@ -76,7 +97,8 @@ public final class QuorumLogins {
                 hosts,
                 acceptor,
                 SaslLogin.ofServer(learner, DIGEST),
-                mismatch(learner, server));
+                mismatch(learner, server),
+                new Sections(accepted, learner.options()));
     }
 
     private static Optional<String> mismatch(JaasSection learner, JaasSection server)
@@ -103,7 +125,34 @@ public final class QuorumLogins {
 
     /** The same logins for the servers on these hosts. */
     public QuorumLogins withHosts(Supplier<Set<String>> members) {
-        return new QuorumLogins(options, members, acceptor, learner, ownLoginProblem);
+        return new QuorumLogins(options, members, acceptor, learner, ownLoginProblem, sections);
+    }
+
+    /**
+     * The name with which this server logs in to others; empty with Kerberos, or without a login.
+     */
+    public String user() {
+        return Objects.toString(sections.own.get("username"), "");
+    }
+
+    /** Whether both log in to other servers in the same way. */
+    public boolean connectsAs(QuorumLogins other) {
+        return proves() == other.proves() && sections.own.equals(other.sections.own);
+    }
+
+    /**
+     * The users whose earlier login this server would refuse. The empty name stands for Kerberos.
+     */
+    public Set<String> dropsUsersOf(QuorumLogins earlier) {
+        Map<String, ?> before = earlier.sections.accepted;
+        return before.keySet().stream()
+                .filter(user -> !before.get(user).equals(sections.accepted.get(user)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether both come from the same keys and sections. */
+    public boolean isSameAs(QuorumLogins other) {
+        return options.equals(other.options) && sections.equals(other.sections);
     }
 
     private static JaasSection section(QuorumSaslOptions options, String name) throws IOException {

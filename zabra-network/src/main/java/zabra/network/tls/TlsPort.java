@@ -9,11 +9,13 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -45,7 +47,7 @@ public final class TlsPort {
 
     private final Supplier<TlsContext> context;
     private final Handshakes handshakes;
-    private final boolean plainToo;
+    private final Predicate<InetAddress> plainToo;
     private final Caller caller;
     private final RefusalLog refusals = new RefusalLog(System::nanoTime, LOG::warn);
 
@@ -61,11 +63,14 @@ public final class TlsPort {
 
     /**
      * @param context asked for each connection
-     * @param plainToo whether plain text is served, too
+     * @param plainToo asked for each connection in plain text: whether the connection is served
      * @param caller who connects there
      */
     public TlsPort(
-            Supplier<TlsContext> context, Handshakes handshakes, boolean plainToo, Caller caller) {
+            Supplier<TlsContext> context,
+            Handshakes handshakes,
+            Predicate<InetAddress> plainToo,
+            Caller caller) {
         this.context = context;
         this.handshakes = handshakes;
         this.plainToo = plainToo;
@@ -127,7 +132,8 @@ public final class TlsPort {
                 bytes.release();
                 leave();
                 ctx.close();
-            } else if (plainToo) {
+            } else if (ctx.channel().remoteAddress() instanceof InetSocketAddress remote
+                    && plainToo.test(remote.getAddress())) {
                 leave();
                 arrivals.serve(ctx.channel(), false, Optional.empty());
                 ctx.fireChannelActive();

@@ -16,6 +16,7 @@ import zabra.peer.port.Transport;
 import zabra.peer.stats.ConnectionStats;
 import zabra.peer.tenant.ClientLimits;
 import zabra.protocol.Id;
+import zabra.tree.acl.Acls;
 import zabra.tree.session.SessionTracker;
 
 /**
@@ -130,6 +131,15 @@ public final class ClientConnection implements ClientHandle.Connection {
 
     public ConnectionStats stats() {
         return stats;
+    }
+
+    /**
+     * Whether the client is the console or the server's own user, and so uses no client port. Any
+     * thread.
+     */
+    public boolean isLocal() {
+        return transport.isInProcess()
+                || identities().stream().anyMatch(id -> id.scheme().equals(Acls.LOCAL_SCHEME));
     }
 
     @Override

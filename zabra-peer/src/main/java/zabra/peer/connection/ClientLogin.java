@@ -7,6 +7,7 @@ import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.RequestLimits;
 import zabra.peer.output.ReplyFrames;
 import zabra.peer.port.SaslExchange;
 import zabra.peer.port.Transport;
@@ -44,6 +45,10 @@ final class ClientLogin {
     private long heapBytes;
     private long charged;
     private boolean enough;
+
+    /** The limits from which {@link #enough} follows. */
+    private RequestLimits checked;
+
     private int reportedIdentities = -1;
 
     ClientLogin(ConnectionContext context, LaneState lane, Transport transport) {
@@ -62,12 +67,18 @@ final class ClientLogin {
     }
 
     /** Whether the client has an identity that this server requires. */
+    @SuppressWarnings("ReferenceEquality") // Each request asks, and a reload replaces the object.
     boolean isEnough() {
+        // A returning client that has to log in must do so even if a reload no longer requires it.
+        if (enough && checked != context.limits) {
+            enough = hasRequiredScheme();
+        }
         return enough;
     }
 
     private boolean hasRequiredScheme() {
-        Set<String> required = context.limits.requiredSchemes();
+        checked = context.limits;
+        Set<String> required = checked.requiredSchemes();
         for (int i = 0; !required.isEmpty() && i < identities.size(); i++) {
             String scheme = identities.get(i).scheme();
             if (required.contains(scheme) || scheme.equals(Acls.LOCAL_SCHEME)) {

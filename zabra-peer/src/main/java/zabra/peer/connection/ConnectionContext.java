@@ -27,7 +27,7 @@ import zabra.tree.acl.Acls;
  */
 public final class ConnectionContext {
     final SharedState shared;
-    final RequestLimits limits;
+    volatile RequestLimits limits;
     final Clock clock;
     final PeerEvents events;
     final ReplicaInbox replica;
@@ -68,6 +68,10 @@ public final class ConnectionContext {
     /** Sets who answers administrators, and who is one besides the super user. */
     public void administer(AdminRequests handler, List<Id> named) {
         admin = handler;
+        setAdministrators(named);
+    }
+
+    public void setAdministrators(List<Id> named) {
         administrators = named.stream().map(id -> new Acl(Acl.ALL, id)).toList();
     }
 
@@ -82,13 +86,10 @@ public final class ConnectionContext {
                 : enforced.allows(administrators, Acl.ADMIN, identities);
     }
 
-    /** The current admission limits. */
-    public AdmissionLimits admission() {
-        return admission;
-    }
-
     /** Applies to what clients ask for from now on. */
-    public void change(AdmissionLimits next) {
+    public void change(RequestLimits requests, AdmissionLimits next) {
+        limits = requests;
+        outstanding.resize(requests.outstandingMax());
         admission = next;
     }
 
@@ -129,9 +130,7 @@ public final class ConnectionContext {
      * disconnected.
      */
     boolean admitLarge(int bytes) {
-        if (!isLarge(bytes)) {
-            return true;
-        }
+
         if (largeBytes.addAndGet(bytes) > admission.largeRequestMaxBytes()) {
             largeBytes.addAndGet(-bytes);
             events.largeRequestRefused(bytes);
@@ -141,12 +140,6 @@ public final class ConnectionContext {
     }
 
     void releaseLarge(int bytes) {
-        if (isLarge(bytes)) {
-            largeBytes.addAndGet(-bytes);
-        }
-    }
-
-    private boolean isLarge(int bytes) {
-        return limits.largeThresholdBytes() >= 0 && bytes > limits.largeThresholdBytes();
+        largeBytes.addAndGet(-bytes);
     }
 }

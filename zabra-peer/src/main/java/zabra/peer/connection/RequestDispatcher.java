@@ -52,6 +52,9 @@ final class RequestDispatcher implements FrameInput.Owner {
     private final AccessGate access;
     private final ReadRounds.Ticket round;
 
+    /** Stays while requests are in flight, so that each request releases what it has reserved. */
+    private long largeThresholdBytes;
+
     RequestDispatcher(ClientConnection connection, Lane scheduler) {
         this.connection = connection;
         this.context = scheduler.context;
@@ -390,7 +393,10 @@ final class RequestDispatcher implements FrameInput.Owner {
     /** Counts a request as in flight. Returns null if it closes the connection instead. */
     private ClientRequest accept(int xid, OpCode op, JuteReader in, long replyBytes) {
         int length = in.remaining();
-        if (!context.admitLarge(length)) {
+        if (flow.inFlight() == 0) {
+            largeThresholdBytes = context.limits.largeThresholdBytes();
+        }
+        if (isLarge(length) && !context.admitLarge(length)) {
             connection.close(CloseReason.ABORTED);
             return null;
         }
@@ -424,9 +430,15 @@ final class RequestDispatcher implements FrameInput.Owner {
         order(accept(0, OpCode.CLOSE_SESSION, new JuteReader(new byte[0]), 0));
     }
 
+    private boolean isLarge(int bytes) {
+        return largeThresholdBytes >= 0 && bytes > largeThresholdBytes;
+    }
+
     /** The replica has finished one request. */
     void completed(int requestBytes) {
-        context.releaseLarge(requestBytes);
+        if (isLarge(requestBytes)) {
+            context.releaseLarge(requestBytes);
+        }
         handle.limits().completed();
         if (flow.completed(requestBytes)) {
             connection.resumeSoon();

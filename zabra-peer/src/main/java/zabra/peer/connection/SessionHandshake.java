@@ -8,7 +8,6 @@ import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
-import zabra.tree.acl.Acls;
 
 /**
  * Takes a connection from its ConnectRequest to an open session. If the server requires a login, a
@@ -80,20 +79,15 @@ final class SessionHandshake {
         connection.sender.setSessionTimeout(context.clampTimeout(request.timeoutMillis()));
         if (request.sessionId() != 0) {
             context.open(connection.handle, request, step);
-        } else if (isOperator()) {
+        } else if (connection.isLocal()) {
+            // The console and the local user must be able to remove a limit during a storm of
+            // sessions.
             create(request);
         } else {
             // A queue of new sessions must leave connections for clients that return to theirs.
             connection.admission.admitNewSession(
                     !transport.areConnectionsScarce(), () -> create(request));
         }
-    }
-
-    /** The console and the local user must be able to remove a limit during a storm of sessions. */
-    private boolean isOperator() {
-        return transport.isInProcess()
-                || connection.identities().stream()
-                        .anyMatch(id -> id.scheme().equals(Acls.LOCAL_SCHEME));
     }
 
     private void create(ConnectRequest request) {

@@ -20,7 +20,7 @@ public final class MemoryBudget {
     /** A write is in the buffers of sockets, links and the log, and in the tree, on each server. */
     private static final int REQUEST_COPIES = 10;
 
-    private final MemoryLimits limits;
+    private volatile MemoryLimits limits;
     private final Map<MemoryKind, Account> accounts = new EnumMap<>(MemoryKind.class);
     private volatile long replyBytesMax;
     private volatile long requestBytesMax;
@@ -35,6 +35,11 @@ public final class MemoryBudget {
 
     public MemoryLimits limits() {
         return limits;
+    }
+
+    /** Sets other limits for single clients. The size of the budget must stay. Any thread. */
+    public void change(MemoryLimits next) {
+        limits = next;
     }
 
     public Account of(MemoryKind kind) {

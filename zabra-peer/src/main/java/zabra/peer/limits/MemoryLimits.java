@@ -1,8 +1,7 @@
 package zabra.peer.limits;
 
 /**
- * The size of a server's memory budget, and the limits that do not change while it runs. All sizes
- * in bytes.
+ * The size of a server's memory budget, and the limits of single clients. All sizes in bytes.
  *
  * @param budgetBytes the heap for everything that clients and other servers can make grow
  * @param workingBytes the part of the budget that is reserved for requests, replies and

@@ -13,12 +13,17 @@ public sealed class SharedLimit permits Account {
     private static final int STEPS = 100;
 
     private volatile long max;
-    private final long step;
+    private volatile long step;
     private final AtomicLong told = new AtomicLong();
 
     public SharedLimit(long max) {
-        this.max = max;
-        this.step = Math.max(1, max / STEPS);
+        resize(max);
+    }
+
+    /** Sets the limit, and the step that follows from the limit. */
+    public final void resize(long limit) {
+        max = limit;
+        step = Math.max(1, limit / STEPS);
     }
 
     public long max() {

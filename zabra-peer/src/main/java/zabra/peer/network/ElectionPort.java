@@ -153,22 +153,20 @@ final class ElectionPort {
     }
 
     /** Tests the way to a member's port. Only a line without a host needs an open connection. */
-    void probe(long to, Consumer<String> problem) {
+    void probe(long to, Dialer dialer, Consumer<String> problem) {
         List<PeerAddress> named = configured(to);
         InitialMessage own = initialMessage();
-        dialer().dial(
-                        named.isEmpty()
-                                ? connectedHost(
-                                        to,
-                                        connections.listed(to, Member.Endpoint::electionAddress))
-                                : named,
-                        new PortProbe(
-                                loop(),
-                                to,
-                                new InitialMessage(
-                                                own.form(), InitialMessage.PROBE, own.addresses())
-                                        ::write,
-                                problem));
+        dialer.dial(
+                named.isEmpty()
+                        ? connectedHost(
+                                to, connections.listed(to, Member.Endpoint::electionAddress))
+                        : named,
+                new PortProbe(
+                        loop(),
+                        to,
+                        new InitialMessage(own.form(), InitialMessage.PROBE, own.addresses())
+                                ::write,
+                        problem));
     }
 
     private void refuse(Wire wire, String why) {

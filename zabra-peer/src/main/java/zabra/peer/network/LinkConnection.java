@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumDecoder;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
@@ -52,6 +53,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
      */
     private boolean announced;
 
+    /** The number in the first message of a learner that is no member yet; otherwise -1. */
+    private long outsider = -1;
+
     /** Receives the bytes of a state; null if none is being received. */
     private StatePipe state;
 
@@ -80,6 +84,18 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         this.heartbeats = new HeartbeatRepeater(port.loop(), this::repeat);
         this.decoder = new QuorumDecoder(port.options().messageBytesMax());
         this.progressAt = port.loop().nanos();
+        if (dialed) {
+            acceptLongMessages();
+        }
+    }
+
+    /**
+     * A member may have a higher {@code jute.maxbuffer} than this server, so only the memory limits
+     * its messages.
+     */
+    private void acceptLongMessages() {
+        outsider = -1;
+        decoder.raiseLengthMax(port.options().queuedBytesMax());
     }
 
     Wire wire() {
@@ -152,6 +168,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         if (end.isClosed()) {
             return;
         }
+        if (outsider >= 0 && port.connections().membership().members().containsKey(outsider)) {
+            acceptLongMessages();
+        }
         try {
             take(bytes, length);
         } catch (MarshallingException e) {
@@ -222,6 +241,14 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                 return;
             }
             announced = true;
+            outsider =
+                    switch (all.getFirst()) {
+                        case QuorumMessage.FollowerInfo(_, LearnerInfo info) when info.hasSid() ->
+                                info.sid();
+                        case QuorumMessage.ObserverInfo(_, LearnerInfo info) when info.hasSid() ->
+                                info.sid();
+                        default -> -1;
+                    };
         }
         long bytes = messageBytes;
         messageBytes = 0;

@@ -4,7 +4,8 @@ package zabra.peer.network;
  * Limits of the links between learners and their leader. All sizes in bytes.
  *
  * @param linksMax connections on the quorum port on which the other server has introduced itself
- * @param messageBytesMax of a message's data: {@code jute.maxbuffer} with its extra size
+ * @param messageBytesMax of a message's data. A member's message may also have {@code
+ *     queuedBytesMax}
  * @param queuedBytesMax waiting for a learner that reads too slowly; beyond it the link is closed
  * @param syncQueuedBytesMax the same while a history or a snapshot is being sent
  * @param unreadBytesMax of one link that wait for the replica before reading stops

@@ -169,7 +169,27 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     @Override
     public void probeElectionPort(long sid, Consumer<String> problem) {
-        loop.execute(() -> electionPort.probe(sid, problem));
+        loop.execute(() -> electionPort.probe(sid, electionPort.dialer(), problem));
+    }
+
+    /**
+     * Probes both ports of a member with these dialers. Any thread.
+     *
+     * @param problem gets the first problem, or the empty string
+     */
+    public void probePorts(long sid, Dialer election, Dialer quorum, Consumer<String> problem) {
+        Consumer<String> second =
+                found -> {
+                    if (found.isEmpty()) {
+                        electionPort.probe(sid, election, problem);
+                    } else {
+                        problem.accept(found);
+                    }
+                };
+        loop.execute(() ->
+                quorum.dial(
+                        addresses(sid, Member.Endpoint::quorumAddress),
+                        PortProbe.ofQuorumPort(loop, sid, second)));
     }
 
     @Override

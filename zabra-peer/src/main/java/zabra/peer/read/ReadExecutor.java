@@ -68,7 +68,7 @@ public final class ReadExecutor {
         this.events = events;
         this.content = new ZnodeContent(tree);
         this.keeper = new KeeperReads(this, tree, acls, shared.extensions());
-        this.sizes = new ReplySizes(tree, acls, budget.limits());
+        this.sizes = new ReplySizes(tree, acls, budget);
         this.watchLimit = new WatchLimit(watches, budget);
     }
 

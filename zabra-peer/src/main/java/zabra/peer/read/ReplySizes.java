@@ -1,6 +1,7 @@
 package zabra.peer.read;
 
 import java.util.List;
+import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.output.EventBlock;
 import zabra.protocol.Acl;
@@ -45,12 +46,12 @@ public final class ReplySizes {
 
     private final DataTree tree;
     private final Acls acls;
-    private final MemoryLimits limits;
+    private final MemoryBudget budget;
 
-    ReplySizes(DataTree tree, Acls acls, MemoryLimits limits) {
+    ReplySizes(DataTree tree, Acls acls, MemoryBudget budget) {
         this.tree = tree;
         this.acls = acls;
-        this.limits = limits;
+        this.budget = budget;
     }
 
     /** Whether the reply is no longer than the request that wrote the znode. */
@@ -87,7 +88,8 @@ public final class ReplySizes {
         try {
             return switch ((Effect.Read) op.effect()) {
                 case DATA, CHILDREN -> FIXED_BYTES + content(op, in, identities, scratch);
-                case PARTS -> multiRead(in, identities, scratch, limits.multiReadBytesMax(), 0);
+                case PARTS ->
+                        multiRead(in, identities, scratch, budget.limits().multiReadBytesMax(), 0);
                 case ACL ->
                         FIXED_BYTES
                                 + (find(in, identities, scratch)
@@ -118,7 +120,7 @@ public final class ReplySizes {
      * not for it. A reply beyond that counts as much work, so that only the lane estimates it.
      */
     public long ofKeeperMultiRead(JuteReader request, List<Id> identities, ReadBuffers scratch) {
-        long max = limits.multiReadBytesMax();
+        long max = budget.limits().multiReadBytesMax();
         scratch.steps = 0;
         long bytes =
                 multiRead(
@@ -126,7 +128,7 @@ public final class ReplySizes {
                         identities,
                         scratch,
                         max == MemoryLimits.MULTI_READ_BYTES_DEFAULT ? 0 : max,
-                        Math.max(KEEPER_VISITS_MAX, limits.multiReadOpsMax()));
+                        Math.max(KEEPER_VISITS_MAX, budget.limits().multiReadOpsMax()));
         if (exceeds(bytes, max)) {
             scratch.steps = Long.MAX_VALUE;
         }
@@ -192,7 +194,7 @@ public final class ReplySizes {
                     header = MultiHeader.read(in)) {
                 bytes += content(OpCode.of(header.type()), in, identities, scratch);
                 parts++;
-                if (exceeds(parts, limits.multiReadOpsMax())
+                if (exceeds(parts, budget.limits().multiReadOpsMax())
                         || exceeds(bytes, bytesMax)
                         || (parts > 1 && exceeds(scratch.visits, visitsMax))) {
                     return FORBIDDEN;

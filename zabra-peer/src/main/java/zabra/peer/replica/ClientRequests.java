@@ -26,7 +26,7 @@ final class ClientRequests {
     private final DataTree tree;
     private final ReplicaStats stats;
     private final PeerEvents events;
-    private final long throttledMicros;
+    private long throttledMicros;
     private long nowMicros;
 
     /**
@@ -49,7 +49,11 @@ final class ClientRequests {
         this.tree = parts.tree();
         this.stats = parts.stats();
         this.events = parts.ports().events();
-        this.throttledMicros = options.throttledOpWaitMillis() * 1000L;
+        change(options);
+    }
+
+    void change(ReplicaOptions options) {
+        throttledMicros = options.throttledOpWaitMillis() * 1000L;
     }
 
     /** A turn of the replica begins at this monotonic time. */

@@ -71,6 +71,7 @@ public final class Replica implements ReplicaInbox {
     private final Sessions sessions;
     private final SnapshotSchedule snapshots;
     private final ContainerReaper reaper;
+    private final Preparer preparer;
     private final Applier applier;
     private final PendingSyncs barriers = new PendingSyncs();
     private final ReplicaStats stats;
@@ -137,7 +138,7 @@ public final class Replica implements ReplicaInbox {
         snapshots = new SnapshotSchedule(ports.snapshots(), options, ports.random());
         sessions = new Sessions(shared, ports, clients, options.tickMillis(), serverId);
         reaper = new ContainerReaper(tree, options.containers(), clock.monotonicMillis());
-        Preparer preparer =
+        preparer =
                 new Preparer(
                         tree,
                         sessions,
@@ -275,6 +276,18 @@ public final class Replica implements ReplicaInbox {
     /** Runs {@code action} on the replica thread, between two batches. */
     public void execute(Runnable action) {
         submit(new ReplicaMessage.Task(action));
+    }
+
+    /**
+     * Sets the limits of snapshots, waits and transactions for the requests that come after this
+     * call.
+     */
+    public void change(ReplicaOptions next, int txnBytesMax) {
+        execute(() -> {
+            snapshots.change(next);
+            requests.clients().change(next);
+            preparer.setTxnBytesMax(txnBytesMax);
+        });
     }
 
     /** Whether the heap is nearly full, whatever the memory budget says. Any thread. */

@@ -27,8 +27,8 @@ public final class SnapshotSchedule {
 
     private final SnapshotPort port;
     private final RandomGenerator random;
-    private final int snapCount;
-    private final long snapSizeBytes;
+    private int snapCount;
+    private long snapSizeBytes;
     private long count;
     private long bytes;
     private long countLimit;
@@ -42,14 +42,20 @@ public final class SnapshotSchedule {
     public SnapshotSchedule(SnapshotPort port, ReplicaOptions options, RandomGenerator random) {
         this.port = port;
         this.random = random;
-        this.snapCount = Math.max(2, options.snapCount());
-        this.snapSizeBytes = options.snapSizeBytes();
-        draw();
+        change(options);
+    }
+
+    /** The transactions since the last snapshot count towards the new limits. */
+    void change(ReplicaOptions options) {
+        int nextCount = Math.max(2, options.snapCount());
+        if (nextCount != snapCount || options.snapSizeBytes() != snapSizeBytes) {
+            snapCount = nextCount;
+            snapSizeBytes = options.snapSizeBytes();
+            draw();
+        }
     }
 
     private void draw() {
-        count = 0;
-        bytes = 0;
         countLimit = (long) snapCount / 2 + random.nextInt(snapCount / 2);
         bytesLimit =
                 snapSizeBytes > 1
@@ -73,6 +79,8 @@ public final class SnapshotSchedule {
         }
         boolean due = bytes > bytesLimit || (count > countLimit && nowMillis >= restUntilMillis);
         if (due && !port.isBusy()) {
+            count = 0;
+            bytes = 0;
             draw();
             journal.roll();
             begunMillis = nowMillis;

@@ -25,6 +25,7 @@ import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientLease;
 import zabra.peer.port.PeerEvents;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
@@ -125,6 +126,11 @@ public final class ZabAdapter implements EnsembleEffects {
         CompletableFuture<QuorumMessage.MoveAnswer> result = new CompletableFuture<>();
         replica.execute(() -> leaderMoves.ask(request, result));
         return result;
+    }
+
+    /** See {@link Zab#setPreference}. Any thread. */
+    public void setPreference(LeaderPreference preference) {
+        replica.execute(() -> zab.setPreference(preference));
     }
 
     /** See {@link Zab#probeLinks}. Any thread. */

@@ -39,7 +39,7 @@ public final class QuorumDecoder extends StreamDecoder<QuorumMessage> {
         END
     }
 
-    private final int lengthMax;
+    private int lengthMax;
     private Stage stage = Stage.DATA_LENGTH;
     private int stringsLeft;
     private int identitiesFrom;
@@ -54,6 +54,11 @@ public final class QuorumDecoder extends StreamDecoder<QuorumMessage> {
             throw new IllegalArgumentException("negative length limit " + lengthMax);
         }
         this.lengthMax = Math.min(lengthMax, LENGTH_MAX_MAX);
+    }
+
+    /** Accepts longer packets from now on. A lower limit changes nothing. */
+    public void raiseLengthMax(long bytes) {
+        lengthMax = Math.clamp(bytes, lengthMax, LENGTH_MAX_MAX);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import zabra.network.client.ClientListener;
 import zabra.network.timer.PeriodicTask;
 import zabra.network.tls.Certificates;
@@ -19,7 +20,7 @@ import zabra.server.config.ServerConfig;
 public final class CapacityMonitor implements AutoCloseable {
     private static final Duration DISK_PAUSE = Duration.ofSeconds(5);
 
-    private final ServerConfig config;
+    private final Supplier<ServerConfig> config;
     private final Peer peer;
     private final SessionCapacity sessions;
     private final Certificates certificates;
@@ -31,7 +32,7 @@ public final class CapacityMonitor implements AutoCloseable {
     private volatile List<Usage> znodes = List.of();
 
     public CapacityMonitor(
-            ServerConfig config,
+            Supplier<ServerConfig> config,
             Peer peer,
             ClientListener listener,
             Certificates certificates,
@@ -41,25 +42,25 @@ public final class CapacityMonitor implements AutoCloseable {
         this.certificates = certificates;
         this.clock = clock;
         sessions = new SessionCapacity(peer, listener);
-        disks = DiskCapacity.measure(config.dirs());
+        disks = DiskCapacity.measure(config.get().dirs());
     }
 
     public void start() {
-        timer.start(DISK_PAUSE, () -> disks = DiskCapacity.measure(config.dirs()));
+        timer.start(DISK_PAUSE, () -> disks = DiskCapacity.measure(config.get().dirs()));
     }
 
     /** Holds the tree lock only to look up the znodes that it names. */
     public CapacityReport report() {
         MemoryBudget budget = peer.budget();
         long requestBytesMax =
-                Math.min(config.requests().frameBytesMax(), budget.requestBytesMax());
+                Math.min(config.get().requests().frameBytesMax(), budget.requestBytesMax());
         List<Usage> all = new ArrayList<>(disks);
         List<Usage> measured =
                 peer.readTree(tree ->
                         tree.isUnloaded()
                                 ? znodes
                                 : TreeCapacity.measure(
-                                        tree, requestBytesMax, config.tree().prepare()));
+                                        tree, requestBytesMax, config.get().tree().prepare()));
         znodes = measured;
         all.addAll(measured);
         all.add(TreeCapacity.memory(budget.storedBytes(), budget.limits().storedBytesMax()));

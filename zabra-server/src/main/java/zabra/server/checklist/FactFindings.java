@@ -202,7 +202,8 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                                         + " on "
                                         + Findings.names(each.getValue()))
                         .collect(Collectors.joining(", but ", "The setting " + key + " is ", ".")),
-                "Give all servers the same value, and restart one at a time.");
+                "Give all servers the same value, and run zabra reload --all. Restart the servers"
+                        + " if the key waits for that.");
     }
 
     private Optional<Finding> memory() {

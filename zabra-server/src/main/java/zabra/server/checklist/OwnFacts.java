@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import zabra.network.tls.PortMode;
 import zabra.peer.Peer;
@@ -43,7 +44,7 @@ public final class OwnFacts {
 
     private record Seen(Optional<Backup> backup, List<Finding> findings) {}
 
-    private final ServerConfig config;
+    private final Supplier<ServerConfig> config;
     private final LiveServerStatus status;
     private final Peer peer;
     private final ServerEvents events;
@@ -57,7 +58,7 @@ public final class OwnFacts {
     private final SharedRead<Measured> tree;
 
     public OwnFacts(
-            ServerConfig config,
+            Supplier<ServerConfig> config,
             LiveServerStatus status,
             Peer peer,
             ServerEvents events,
@@ -73,7 +74,7 @@ public final class OwnFacts {
         this.damage = disks.stats().damage();
         this.journal = disks.journal();
         this.clock = clock;
-        this.lastBackup = new LastBackup(config.dirs().snapshotFiles(), clock);
+        this.lastBackup = new LastBackup(config.get().dirs().snapshotFiles(), clock);
         this.disk = new SharedRead<>(this::readDisk, clock);
         this.tree =
                 new SharedRead<>(
@@ -106,7 +107,7 @@ public final class OwnFacts {
         open.put(
                 FactFindings.UNRESTORABLE,
                 lastBackup.store().filter(store -> !store.restorable()).isPresent());
-        config.monitor().accepted().forEach(id -> open.replace(id, false));
+        config.get().monitor().accepted().forEach(id -> open.replace(id, false));
         Map<String, Boolean> byKey = new TreeMap<>();
         // Readers of mntr take no dash in a name.
         open.forEach((id, isOpen) -> byKey.put(id.replace('-', '_'), isOpen));
@@ -127,7 +128,8 @@ public final class OwnFacts {
                 .forEach(found::add);
         ofTree.ifPresent(known -> found.addAll(limits(known.capacity)));
         seen.ifPresent(known -> found.addAll(known.findings));
-        ofTree.ifPresent(known -> found.add(OpenTree.check(config, known.rootAcl, peer.access())));
+        ofTree.ifPresent(
+                known -> found.add(OpenTree.check(config.get(), known.rootAcl, peer.access())));
         found.addAll(
                 OpenTree.ofRules(
                         peer.access(),
@@ -135,27 +137,27 @@ public final class OwnFacts {
                                 status.member()
                                         .filter(own -> own.membership().members().containsKey(sid))
                                         .isPresent()));
-        found.addAll(SettingFindings.check(config));
+        found.addAll(SettingFindings.check(config.get()));
         return new ServerFacts(
                 status.serverId(),
                 ServerVersion.CURRENT.asReference(),
                 status.zone(),
                 state(),
                 status.member().map(member -> member.membership().text()).orElse(""),
-                SettingFindings.shared(config),
+                SettingFindings.shared(config.get()),
                 new ServerFacts.Evidence(
                         seen.flatMap(Seen::backup),
                         lastBackup.store(),
                         forecast.links(),
                         Optional.of(logWaitMillis()),
-                        config.ensemble().map(own -> own.self().toString()).orElse("")),
+                        config.get().ensemble().map(own -> own.self().toString()).orElse("")),
                 found.stream().map(OwnFinding::of).toList(),
                 seen.isPresent() && ofTree.isPresent(),
-                config.monitor().accepted());
+                config.get().monitor().accepted());
     }
 
     private ServerFacts.Ports ports() {
-        PortMode mode = config.tls().clientPort();
+        PortMode mode = config.get().tls().clientPort();
         Optional<Integer> first = Optional.of(status.clientPort()).filter(port -> port > 0);
         return new ServerFacts.Ports(
                 first.filter(_ -> mode.takesPlain()),
@@ -191,8 +193,8 @@ public final class OwnFacts {
     }
 
     private Seen readDisk() throws IOException {
-        List<Finding> found = new ArrayList<>(SavedCopies.check(config.dirs()));
-        LogFindings.afterLoss(config.dirs()).ifPresent(found::add);
+        List<Finding> found = new ArrayList<>(SavedCopies.check(config.get().dirs()));
+        LogFindings.afterLoss(config.get().dirs()).ifPresent(found::add);
         return new Seen(lastBackup.read(), found);
     }
 
@@ -229,7 +231,7 @@ public final class OwnFacts {
                             "Delete znodes, or give all servers more heap."));
         }
         long busyMillis = logWaitMillis();
-        if (busyMillis > Math.max(SLOW_MILLIS, config.storage().fsyncWarningMillis())) {
+        if (busyMillis > Math.max(SLOW_MILLIS, config.get().storage().fsyncWarningMillis())) {
             found.add(
                     Finding.warning(
                             "server-disk-slow",

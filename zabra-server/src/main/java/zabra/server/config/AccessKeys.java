@@ -33,6 +33,7 @@ final class AccessKeys {
                             "")
                     .with(SECRET)
                     .with(LOWERS_PROTECTION)
+                    .live()
                     .means(
                             "the super user, who passes all checks:"
                                     + " `super:base64(sha1(super:password))`");
@@ -49,10 +50,12 @@ final class AccessKeys {
     static final Applied<Boolean> ENFORCE_AUTH =
             KEYS.prefixed("enforce.auth.enabled", onlyTrue(), false)
                     .with(PROTECTS)
+                    .live()
                     .means("only authenticated clients are served");
     static final Applied<List<String>> ENFORCE_SCHEMES =
             KEYS.prefixed("enforce.auth.schemes", list("schemes, separated by commas"), List.of())
                     .with(PROTECTS)
+                    .live()
                     .means("the schemes that count for this");
     static final Applied<String> ALT_NAME_PATTERN =
             KEYS.own("tls.identityPattern", alternativeNames(), "")
@@ -61,6 +64,7 @@ final class AccessKeys {
                                     + " client's certificate that become `san` identities");
     static final Applied<List<Id>> LOAD_ADMINISTRATORS =
             KEYS.own("load.administrators", identities(), List.of())
+                    .live()
                     .means(
                             "the [administrators](load.md#administrators): identities as in an ACL,"
                                     + " separated by semicolons");

@@ -53,6 +53,7 @@ final class BasicKeys {
                             list("four-letter words, separated by commas, or *"),
                             List.of())
                     .with(LOWERS_PROTECTION)
+                    .live()
                     .means("allowed four-letter words beside `srvr`; `*`: all");
     static final Applied<Boolean> STRICT =
             KEYS.own("config.strict", trueOrFalse(), null)
@@ -60,6 +61,12 @@ final class BasicKeys {
                     .means(
                             "true: every unknown key stops the start; false: none does, see"
                                     + " [above](#coming-from-zookeeper)");
+
+    static final Applied<Boolean> WATCH =
+            KEYS.own("config.watch", trueOrFalse(), false)
+                    .means(
+                            "the server [reloads](reload.md#without-a-command) its files when they"
+                                    + " change, and asks for no confirmation");
 
     private BasicKeys() {}
 

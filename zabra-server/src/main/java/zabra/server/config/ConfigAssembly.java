@@ -30,12 +30,55 @@ final class ConfigAssembly {
         EnsembleAssembly.Assembled ensemble =
                 new EnsembleAssembly(settings, families).assemble(dirs, identity);
         TlsConfig tls = certificates.assemble(ensemble.listen().flatMap(Member::secureClient));
-        return new ServerConfig(
+        return assemble(
                 dirs,
                 clientPort(ensemble.listen().flatMap(Member::client), tls),
                 tls,
+                identity,
+                ensemble.config());
+    }
+
+    /**
+     * The configuration of a running server with these settings. It keeps the ports and the
+     * members, and reads no file.
+     */
+    ServerConfig reassemble(ServerConfig running) {
+        TlsAssembly tls = new TlsAssembly(settings);
+        Optional<EnsembleConfig> member =
+                running.ensemble()
+                        .map(own ->
+                                own.reloaded(
+                                        settings.get(EnsembleKeys.MEMBER_ZONE),
+                                        settings.get(EnsembleKeys.MEMBER_LEADER),
+                                        own.ports()
+                                                .with(
+                                                        own.ports()
+                                                                .tls()
+                                                                .map(before ->
+                                                                        tls.serverModes(
+                                                                                before.options())),
+                                                        QuorumSaslKeys.options(settings))));
+        return assemble(
+                        running.dirs(),
+                        running.clientPort(),
+                        tls.withModes(running.tls()),
+                        running.identity(),
+                        member)
+                .withFile(running.http().admin().file());
+    }
+
+    private ServerConfig assemble(
+            DataDirs dirs,
+            ClientPortOptions clientPort,
+            TlsConfig tls,
+            IdentityConfig identity,
+            Optional<EnsembleConfig> ensemble) {
+        return new ServerConfig(
+                dirs,
+                clientPort,
+                tls,
                 SessionKeys.sessions(settings),
-                StorageKeys.storage(settings, ensemble.config().isPresent()),
+                StorageKeys.storage(settings, ensemble.isPresent()),
                 ZnodeKeys.tree(settings),
                 SessionKeys.connections(settings),
                 RequestKeys.requests(settings),
@@ -43,7 +86,8 @@ final class ConfigAssembly {
                 BasicKeys.words(settings),
                 ZnodeKeys.reaper(settings),
                 StorageKeys.purge(settings),
-                MonitorKeys.http(settings, certificates).withConsole(MonitorKeys.console(settings)),
+                MonitorKeys.http(settings, new TlsAssembly(settings))
+                        .withConsole(MonitorKeys.console(settings)),
                 new MonitorConfig(
                         settings.get(MonitorKeys.AUDIT),
                         MonitorKeys.pauses(settings),
@@ -51,7 +95,7 @@ final class ConfigAssembly {
                         settings.get(AccessKeys.LOCAL_ACCESS),
                         settings.get(MonitorKeys.STATUS_ACCEPT)),
                 identity,
-                ensemble.config());
+                ensemble);
     }
 
     DataDirs dirs() {

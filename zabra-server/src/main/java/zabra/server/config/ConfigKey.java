@@ -93,7 +93,9 @@ sealed interface ConfigKey {
         /** The key protects a server, so a misspelling must not go unnoticed. */
         PROTECTS,
         /** The key may take protection from data or clients. */
-        LOWERS_PROTECTION
+        LOWERS_PROTECTION,
+        /** A reload applies the key. */
+        LIVE
     }
 
     /**

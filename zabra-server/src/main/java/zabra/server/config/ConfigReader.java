@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.consensus.quorum.Member;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Idle;
 import zabra.server.config.ConfigKey.Refused;
@@ -107,6 +108,25 @@ public final class ConfigReader {
         return gather(file).get(EnsembleKeys.CLUSTER_NAME);
     }
 
+    /**
+     * The members in the server lines, also those of a dynamic file. It needs no data directory,
+     * and other keys may be wrong.
+     */
+    public List<Member> readMembers(Path file) throws ConfigException {
+        Settings settings = new Settings();
+        IndexedKeys families = new IndexedKeys(settings);
+        gather(file, List.of(), settings, families);
+        Path dynamic = settings.get(EnsembleKeys.DYNAMIC_FILE);
+        ServerLines lines =
+                ServerLines.read(
+                        dynamic == null
+                                ? families.membership()
+                                : DynamicFile.read(dynamic, settings).lines(),
+                        settings);
+        refuseProblems(file, settings);
+        return List.copyOf(lines.members().values());
+    }
+
     /** Whether the servers log in to each other. It needs no JAAS file. */
     public boolean readQuorumLogins(Path file) throws ConfigException {
         return gather(file).get(QuorumSaslKeys.ENABLED);
@@ -129,6 +149,9 @@ public final class ConfigReader {
         }
         for (RawSetting given : unknown) {
             settings.noteUnknown(given);
+            if (!Boolean.FALSE.equals(settings.get(BasicKeys.STRICT))) {
+                settings.noteMistake(given, unknown(given) + given.hint());
+            }
             reportUnknown(given.name(), unknown(given), given.hint(), settings);
         }
         for (String variable : variables) {

@@ -28,12 +28,20 @@ public final class ConfigSource {
     /** The empty host, 0.0.0.0, and all spellings of [::]. */
     private static final Pattern WILDCARD = Pattern.compile("[\\[\\]0:.]*");
 
+    /** What the last accepted reading has found. See {@link Settings}. */
+    record Reading(
+            Map<ConfigKey, RawSetting> inFile,
+            Map<String, String> mistakes,
+            List<String> warnings) {}
+
     private final ConfigReader reader;
     private final Optional<Path> file;
     private final boolean repeatable;
     private final List<String> overrides;
     private final List<AppliedSetting> applied;
-    private final Map<ConfigKey, RawSetting> given;
+    final Map<ConfigKey, RawSetting> given;
+    final IndexedKeys families;
+    final Reading reading;
     private final Map<String, Object> derived = new TreeMap<>();
 
     ConfigSource(
@@ -49,6 +57,12 @@ public final class ConfigSource {
         repeatable = file == null || Files.isRegularFile(file);
         applied = settings.applied();
         given = new LinkedHashMap<>(settings.all());
+        this.families = families;
+        reading =
+                new Reading(
+                        new LinkedHashMap<>(settings.inFile()),
+                        new LinkedHashMap<>(settings.mistakes()),
+                        settings.warnings());
         derived.put(
                 "authProvider",
                 List.of(
@@ -59,6 +73,42 @@ public final class ConfigSource {
         derived.put("superUser", families.superUsers());
         derived.put("clientPort", address(config.clientPort()));
         derived.put("secureClientPort", address(config.tls().securePort()));
+    }
+
+    /** The same source after a change of live keys. */
+    ConfigSource(ConfigSource before, Settings settings, IndexedKeys families, Reading reading) {
+        reader = before.reader;
+        file = before.file;
+        overrides = before.overrides;
+        repeatable = before.repeatable;
+        applied = settings.applied();
+        given = new LinkedHashMap<>(settings.all());
+        this.families = families;
+        this.reading = reading;
+        derived.putAll(before.derived);
+        derived.put("superUser", families.superUsers());
+    }
+
+    /** Records that JMX has set a key of this configuration, so that a reload lists the key. */
+    public static ServerConfig noteJmx(ServerConfig config, String key, String value) {
+        return config.withMonitor(
+                config.monitor()
+                        .withSource(
+                                config.monitor()
+                                        .source()
+                                        .map(source ->
+                                                source.with(new RawSetting(key, value, "JMX")))));
+    }
+
+    private ConfigSource with(RawSetting value) {
+        Settings settings = settings();
+        settings.put(KeyCatalog.inFile(value.name()), value);
+        return new ConfigSource(this, settings, families, reading);
+    }
+
+    /** The value of {@code config.watch}. */
+    public boolean isWatched() {
+        return settings().get(BasicKeys.WATCH);
     }
 
     private static String address(ClientPortOptions port) {
@@ -110,8 +160,14 @@ public final class ConfigSource {
     }
 
     private Object value(Applied<?> key) {
+        return key.equals(TlsKeys.SERVERS)
+                ? new TlsAssembly(settings()).callsWithTls()
+                : settings().get(key);
+    }
+
+    private Settings settings() {
         Settings settings = new Settings();
         given.forEach(settings::put);
-        return settings.get(key);
+        return settings;
     }
 }

@@ -91,15 +91,26 @@ public record EnsembleConfig(
 
     /** The same with another membership. */
     public EnsembleConfig withMembership(Membership other) {
-        return with(other, update);
+        return with(other, update, zone, preference, ports);
     }
 
     /** The same with a file that must follow the members. */
     EnsembleConfig updating(Path file) {
-        return with(membership, Optional.of(file));
+        return with(membership, Optional.of(file), zone, preference, ports);
     }
 
-    private EnsembleConfig with(Membership members, Optional<Path> updated) {
+    /** The same with the values that a reload can change. */
+    EnsembleConfig reloaded(
+            String otherZone, LeaderPreference otherPreference, QuorumPortsConfig otherPorts) {
+        return with(membership, update, otherZone, otherPreference, otherPorts);
+    }
+
+    private EnsembleConfig with(
+            Membership members,
+            Optional<Path> updated,
+            String otherZone,
+            LeaderPreference otherPreference,
+            QuorumPortsConfig otherPorts) {
         return new EnsembleConfig(
                 self,
                 members,
@@ -117,9 +128,9 @@ public record EnsembleConfig(
                 mayBegin,
                 stopWaitSeconds,
                 leaderServes,
-                zone,
-                preference,
-                ports,
+                otherZone,
+                otherPreference,
+                otherPorts,
                 clients);
     }
 }

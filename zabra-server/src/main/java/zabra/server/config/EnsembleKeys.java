@@ -152,6 +152,7 @@ final class EnsembleKeys {
                                     "([A-Za-z0-9][-A-Za-z0-9._]{0,62})?",
                                     "up to 63 letters, digits, and - . _"),
                             "")
+                    .live()
                     .means(
                             "the zone, room or rack of this server. Servers with the same zone can"
                                     + " fail together");
@@ -168,6 +169,7 @@ final class EnsembleKeys {
                                             LeaderPreference.LAST_RESORT),
                                     "preferred, normal or last-resort"),
                             LeaderPreference.NORMAL)
+                    .live()
                     .means(
                             "`preferred`: this server [takes over](members.md#choose-the-leader)"
                                 + " when it has followed for a minute. `last-resort`: it leads only"

@@ -33,6 +33,17 @@ final class IndexedKeys {
         this.settings = settings;
     }
 
+    /** A copy with these schemes and the other super users, and without server lines. */
+    IndexedKeys withSuperUsersOf(IndexedKeys other, Settings owner) {
+        IndexedKeys copy = new IndexedKeys(owner);
+        copy.ensembleScheme = ensembleScheme;
+        copy.keyScheme = keyScheme;
+        copy.x509Scheme = x509Scheme;
+        copy.saslScheme = saslScheme;
+        copy.superUsers.addAll(other.superUsers);
+        return copy;
+    }
+
     /** Accepts an indexed key from the file; returns false for any other key. */
     boolean take(RawSetting given) {
         if (isOfMembership(given.name())) {

@@ -81,6 +81,10 @@ final class KeyGroup {
             return this;
         }
 
+        Draft<T> live() {
+            return with(Trait.LIVE);
+        }
+
         /** Adds the key to the group. */
         Applied<T> means(String markdown) {
             Applied<T> key = new Applied<>(names, values, fallback, traits, shownDefault, markdown);

@@ -176,6 +176,7 @@ final class MonitorKeys {
                                     + " `1=https://zk1:8181/,2=https://zk2:8181/`");
     static final Applied<List<String>> STATUS_ACCEPT =
             KEYS.own("status.accept", list("ids of findings, separated by commas"), List.of())
+                    .live()
                     .means(
                             "[findings](status.md#accept-a-finding) that `zabra status` and the"
                                     + " console do not count");

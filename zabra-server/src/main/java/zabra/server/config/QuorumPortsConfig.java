@@ -62,4 +62,17 @@ public record QuorumPortsConfig(
                 sasl,
                 EnsembleKeys.FAILOVER_TIMEOUT.fallback());
     }
+
+    QuorumPortsConfig with(
+            Optional<QuorumTlsOptions> otherTls, Optional<QuorumSaslOptions> otherSasl) {
+        return new QuorumPortsConfig(
+                listenOnAll,
+                bindRetries,
+                connectTimeoutMillis,
+                handshakeTimeoutMillis,
+                multiAddress,
+                otherTls,
+                otherSasl,
+                failoverTimeoutMillis);
+    }
 }

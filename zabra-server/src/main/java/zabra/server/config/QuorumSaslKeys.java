@@ -23,10 +23,12 @@ final class QuorumSaslKeys {
     static final Applied<Boolean> PROVES =
             KEYS.plain("quorum.auth.learnerRequireSasl", trueOrFalse(), false)
                     .with(PROTECTS)
+                    .live()
                     .means("this server authenticates when it connects to another one");
     static final Applied<Boolean> DEMANDS =
             KEYS.plain("quorum.auth.serverRequireSasl", trueOrFalse(), false)
                     .with(PROTECTS)
+                    .live()
                     .means("this server refuses others that do not authenticate");
     static final Applied<String> SERVER_SECTION =
             KEYS.plain("quorum.auth.server.saslLoginContext", text(), "QuorumServer")

@@ -24,41 +24,50 @@ final class RequestKeys {
 
     static final Applied<Integer> MAX_BUFFER =
             KEYS.raw("jute.maxbuffer", atLeast(1, "(bytes)"), 1_048_575)
+                    .live()
                     .means("longest request, in bytes; a longer one closes its connection");
     static final Applied<Integer> MAX_BUFFER_EXTRA =
             KEYS.prefixed("jute.maxbuffer.extrasize", atLeast(0, "(bytes)"), -1)
+                    .live()
                     .means(
                             "additional bytes for what the server adds to a request, at least 1024;"
                                     + " -1: as `jute.maxbuffer`");
     static final Applied<Integer> OUTSTANDING =
             KEYS.prefixed("globalOutstandingLimit", atLeast(1, ""), 10_000)
+                    .live()
                     .means(
                             "requests in progress, over all clients; at the limit the server stops"
                                     + " reading from sockets that have one");
     static final Applied<Integer> PIPELINE_MAX =
             KEYS.prefixed("request_throttle_max_requests", atLeast(0, ""), 0)
                     .alias("requestThrottleLimit")
+                    .live()
                     .means("the newer name of that limit; the lower of the two is used; 0: none");
     static final Applied<Integer> THROTTLED_OP =
             KEYS.prefixed("throttled_op_wait_time", atLeast(0, "(ms)"), 0)
                     .alias("throttledOpWaitTime")
+                    .live()
                     .means(
                             "a request that waited longer than this fails with -127, in ms; 0:"
                                 + " never. Clients before ZooKeeper 3.7 do not know this error");
     static final Applied<Integer> LARGE_REQUEST =
             KEYS.prefixed("largeRequestThreshold", atLeast(-1, "(bytes)"), -1)
+                    .live()
                     .means("a longer request counts as large, in bytes; -1: none does");
     static final Applied<Integer> LARGE_REQUEST_BYTES =
             KEYS.prefixed("largeRequestMaxBytes", atLeast(1, "(bytes)"), 104_857_600)
+                    .live()
                     .means("bytes of large requests in progress; others are refused");
     static final Applied<Integer> MULTI_READ_OPS =
             KEYS.prefixed("multiRead.maxOps", atLeast(Integer.MIN_VALUE, ""), 0)
+                    .live()
                     .means("parts of a multiRead; 0 or less: no limit");
     static final Applied<Long> MULTI_READ_BYTES =
             KEYS.prefixed(
                             "multiRead.maxResponseBytes",
                             wholeLong(Long.MIN_VALUE, Long.MAX_VALUE, "(bytes)"),
                             MemoryLimits.MULTI_READ_BYTES_DEFAULT)
+                    .live()
                     .means(
                             "bytes of data and names in the reply to a multiRead; 0 or less: only"
                                     + " the memory budget limits it");
@@ -79,6 +88,7 @@ final class RequestKeys {
     static final Applied<Integer> TOKENS =
             KEYS.prefixed("connection_throttle_tokens", atLeast(0, ""), THROTTLE.tokens())
                     .alias("connectionMaxTokens")
+                    .live()
                     .means("new sessions are limited by a bucket with so many tokens; 0: no limit");
     static final Applied<Integer> TOKEN_FILL_TIME =
             KEYS.prefixed(
@@ -86,10 +96,12 @@ final class RequestKeys {
                             atLeast(1, "(ms)"),
                             (int) THROTTLE.fillMillis())
                     .alias("connectionTokenFillTime")
+                    .live()
                     .means("interval at which tokens are added, in ms");
     static final Applied<Integer> TOKEN_FILL_COUNT =
             KEYS.prefixed("connection_throttle_fill_count", atLeast(1, ""), THROTTLE.fillCount())
                     .alias("connectionTokenFillCount")
+                    .live()
                     .means("tokens added at each interval");
     static final Applied<Integer> TOKEN_FREEZE_TIME =
             KEYS.prefixed(
@@ -97,35 +109,42 @@ final class RequestKeys {
                             atLeast(-1, "(ms)"),
                             (int) THROTTLE.freezeMillis())
                     .alias("connectionFreezeTime")
+                    .live()
                     .means(
                             "interval at which the probability of a random refusal changes, in ms;"
                                     + " -1: no random refusals");
     static final Applied<Double> DROP_INCREASE =
             KEYS.prefixed("connection_throttle_drop_increase", share(), THROTTLE.dropIncrease())
                     .alias("connectionDropIncrease")
+                    .live()
                     .means("added to that probability while the bucket is empty");
     static final Applied<Double> DROP_DECREASE =
             KEYS.prefixed("connection_throttle_drop_decrease", share(), THROTTLE.dropDecrease())
                     .alias("connectionDropDecrease")
+                    .live()
                     .means("subtracted from it while there are enough tokens");
     static final Applied<Double> DECREASE_RATIO =
             KEYS.prefixed("connection_throttle_decrease_ratio", share(), THROTTLE.decreaseRatio())
                     .alias("connectionDecreaseRatio")
+                    .live()
                     .means("the share of the bucket that is enough");
     static final Applied<Boolean> THROTTLE_WEIGHTED =
             KEYS.prefixed("connection_throttle_weight_enabled", onlyTrue(), false)
+                    .live()
                     .means("new and returning sessions take different numbers of tokens");
     static final Applied<Integer> GLOBAL_SESSION_WEIGHT =
             KEYS.prefixed(
                             "connection_throttle_global_session_weight",
                             atLeast(1, ""),
                             THROTTLE.globalWeight())
+                    .live()
                     .means("tokens of a new session");
     static final Applied<Integer> RENEW_SESSION_WEIGHT =
             KEYS.prefixed(
                             "connection_throttle_renew_session_weight",
                             atLeast(1, ""),
                             THROTTLE.renewWeight())
+                    .live()
                     .means("tokens of a session that returns");
     static final Applied<Boolean> KEEPER =
             KEYS.own("keeper.extensions", trueOrFalse(), false)

@@ -32,16 +32,19 @@ final class SaslKeys {
     static final Applied<Boolean> REQUIRED =
             KEYS.prefixed("sessionRequireClientSASLAuth", onlyTrue(), false)
                     .with(PROTECTS)
+                    .live()
                     .means("only clients that log in by SASL are served");
     static final Applied<Boolean> TOLERATES_FAILURES =
             KEYS.prefixed("allowSaslFailedClients", onlyTrue(), false)
                     .means("a client whose login fails may continue without an identity");
     static final Applied<String> SUPER_USER =
             KEYS.prefixed("superUser", text(), "")
+                    .live()
                     .means("the SASL user who passes all checks; `superUser.…` names more of them");
     static final Applied<String> SUPER_PASSWORD =
             KEYS.prefixed("SASLAuthenticationProvider.superPassword", text(), "")
                     .with(SECRET)
+                    .live()
                     .means("password of the SASL user `super`");
     static final Applied<String> ANY_USER =
             KEYS.prefixed("letAnySaslUserDoX", text(), "")

@@ -17,24 +17,29 @@ final class SessionKeys {
 
     static final Applied<Integer> SESSION_TIMEOUT_MIN =
             KEYS.plain("minSessionTimeout", atLeast(-1, "(ms)"), -1)
+                    .live()
                     .means("shortest session timeout, in ms; -1: two ticks");
     static final Applied<Integer> SESSION_TIMEOUT_MAX =
             KEYS.plain("maxSessionTimeout", atLeast(-1, "(ms)"), -1)
+                    .live()
                     .means("longest session timeout, in ms; -1: twenty ticks");
     static final Applied<Integer> CONNECTIONS_PER_CLIENT =
             KEYS.plain(
                             "maxClientCnxns",
                             offBelowZero(Integer.MAX_VALUE, "", "connections are not limited"),
                             CLIENTS.perClientMax())
+                    .live()
                     .means("connections per client address; 0: no limit");
     static final Applied<Integer> CONNECTIONS =
             KEYS.prefixed("maxCnxns", atLeast(0, ""), CLIENTS.totalMax())
+                    .live()
                     .means("connections in total; 0: no limit");
     static final Applied<Integer> SESSIONLESS_TIMEOUT =
             KEYS.prefixed(
                             "nio.sessionlessCnxnTimeout",
                             atLeast(-1, "(ms)"),
                             CLIENTS.sessionlessTimeoutMillis())
+                    .live()
                     .means("time until a connection without a session is closed, in ms");
 
     /** The maximum is above any core count, and below a process's thread limit. */

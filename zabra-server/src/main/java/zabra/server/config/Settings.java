@@ -22,7 +22,28 @@ final class Settings {
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Map<String, ConfigRisk> risks = new LinkedHashMap<>();
     private final List<RawSetting> unknown = new ArrayList<>();
+    private final Map<ConfigKey, RawSetting> inFile = new LinkedHashMap<>();
+    private final Map<String, String> mistakes = new LinkedHashMap<>();
     private boolean refusedByStrictness;
+
+    /** Remembers a line of the file, even if another source overrides the line. */
+    void noteLine(ConfigKey known, RawSetting line) {
+        inFile.put(known, line);
+    }
+
+    Map<ConfigKey, RawSetting> inFile() {
+        return inFile;
+    }
+
+    /** Remembers a wrong line with which a server still starts, as ZooKeeper does. */
+    void noteMistake(RawSetting line, String text) {
+        mistakes.put(line.name() + "=" + line.value(), text);
+    }
+
+    /** The messages by the text of their lines. */
+    Map<String, String> mistakes() {
+        return mistakes;
+    }
 
     void put(ConfigKey known, RawSetting value) {
         // Taken out first, so that the order is that of the value that counts.
@@ -136,6 +157,10 @@ final class Settings {
     private <T> T otherwise(Applied<T> key, RawSetting value, String mistake) {
         Values.Otherwise<T> otherwise = key.values().otherwise();
         String expected = "; expected " + key.values().allowed() + example(key);
+        // ZooKeeper's manual allows a negative number for "off".
+        if (otherwise == null || !value.value().matches("-\\d+")) {
+            noteMistake(value, say(key, mistake + expected + value.hint()));
+        }
         if (otherwise != null && otherwise.text().test(value.value())) {
             String text = say(key, otherwise.effect() + ", as in ZooKeeper" + expected);
             if (ProtectionKeys.isMisspeltSwitch(key, value.value())) {

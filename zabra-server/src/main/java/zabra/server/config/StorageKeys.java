@@ -31,6 +31,7 @@ final class StorageKeys {
 
     static final Applied<Duration> PURGE_INTERVAL =
             KEYS.plain("autopurge.purgeInterval", interval("nothing is purged"), Duration.ZERO)
+                    .live()
                     .means(
                             "time between purges of old snapshots and logs: hours, or a number with"
                                     + " `ms`, `s`, `m`, `h` or `d`; 0: no purge");
@@ -39,6 +40,7 @@ final class StorageKeys {
                             "autopurge.snapRetainCount",
                             offBelowZero(Integer.MAX_VALUE, "", "it is treated as 0"),
                             3)
+                    .live()
                     .means("snapshots that a purge keeps; at least 3");
     static final Applied<Duration> SCRUB_INTERVAL =
             KEYS.own("scrub.interval", interval("").orNothing(), Duration.ofHours(6))
@@ -54,6 +56,7 @@ final class StorageKeys {
                     .means("the most that this check reads; at least 65536");
     static final Applied<Integer> SNAP_COUNT =
             KEYS.prefixed("snapCount", atLeast(0, ""), 100_000)
+                    .live()
                     .means(
                             "a snapshot starts after half to all of this number of transactions. If"
                                 + " snapshots take long, the server waits between them so that they"
@@ -61,6 +64,7 @@ final class StorageKeys {
                                 + " `snapSizeLimitInKb`");
     static final Applied<Long> SNAP_SIZE =
             KEYS.prefixed("snapSizeLimitInKb", SIZE_LIMIT, 4_194_304L)
+                    .live()
                     .means("the same limit by the size of the log, in KiB; 0 or less: no limit");
     static final Applied<Long> LOG_SIZE =
             KEYS.prefixed("txnLogSizeLimitInKb", SIZE_LIMIT, -1L)

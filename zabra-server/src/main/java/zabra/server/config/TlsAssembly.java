@@ -50,7 +50,7 @@ final class TlsAssembly {
         }
         checkPort(port);
         checkOwnKeys();
-        PortMode clientPort = clientPort(port);
+        PortMode clientPort = clientPort(port != 0);
         boolean tls = port != 0 || clientPort.takesTls();
         if (!tls && !settings.has(TlsKeys.CERTIFICATE)) {
             return TlsConfig.OFF;
@@ -65,6 +65,31 @@ final class TlsAssembly {
                 tls ? clients(port != 0 ? TlsKeys.PORT : TlsKeys.BOTH) : Optional.empty(),
                 pages(),
                 readers());
+    }
+
+    /** The ports and certificates of a running server, with the modes of these settings. */
+    TlsConfig withModes(TlsConfig running) {
+        return new TlsConfig(
+                clientPort(running.securePort().isListening()),
+                running.securePort(),
+                running.handshakesMax(),
+                running.clients(),
+                pages(),
+                running.readers());
+    }
+
+    /** Whether this server uses TLS when it connects to another server. */
+    boolean callsWithTls() {
+        return settings.has(TlsKeys.SERVERS)
+                ? settings.get(TlsKeys.SERVERS)
+                : settings.has(TlsKeys.CERTIFICATE);
+    }
+
+    QuorumTlsOptions serverModes(TlsOptions options) {
+        return new QuorumTlsOptions(
+                options,
+                callsWithTls(),
+                settings.get(TlsKeys.SERVERS_BOTH) ? PortMode.BOTH : PortMode.TLS);
     }
 
     private void checkPort(int port) {
@@ -105,11 +130,11 @@ final class TlsAssembly {
     }
 
     /** The {@code tls.*} keys make the client port use TLS, unless there is a secure port. */
-    private PortMode clientPort(int securePort) {
+    private PortMode clientPort(boolean hasSecurePort) {
         if (settings.get(TlsKeys.BOTH)) {
             return PortMode.BOTH;
         }
-        return settings.has(TlsKeys.CERTIFICATE) && securePort == 0 ? PortMode.TLS : PortMode.PLAIN;
+        return settings.has(TlsKeys.CERTIFICATE) && !hasSecurePort ? PortMode.TLS : PortMode.PLAIN;
     }
 
     /**
@@ -198,8 +223,7 @@ final class TlsAssembly {
         TlsKeySet keys = TlsKeys.OF_SERVERS;
         boolean both = settings.get(TlsKeys.SERVERS_BOTH);
         boolean own = settings.has(TlsKeys.CERTIFICATE);
-        boolean calls = settings.has(TlsKeys.SERVERS) ? settings.get(TlsKeys.SERVERS) : own;
-        if (!calls && !(both && (own || settings.has(keys.keys.location())))) {
+        if (!callsWithTls() && !(both && (own || settings.has(keys.keys.location())))) {
             if (both) {
                 settings.warn(
                         settings.say(
@@ -209,9 +233,7 @@ final class TlsAssembly {
             }
             return Optional.empty();
         }
-        return options(keys, TlsKeys.SERVERS, serverNames(keys, membership))
-                .map(options ->
-                        new QuorumTlsOptions(options, calls, both ? PortMode.BOTH : PortMode.TLS));
+        return options(keys, TlsKeys.SERVERS, serverNames(keys, membership)).map(this::serverModes);
     }
 
     /**

@@ -69,6 +69,7 @@ final class TlsKeys {
     static final Applied<Boolean> BOTH =
             CLIENT_KEYS
                     .prefixed("client.portUnification", onlyTrue(), false)
+                    .live()
                     .means("`clientPort` accepts connections with and without TLS");
     static final TlsKeySet OF_CLIENTS = new TlsKeySet(CLIENT_KEYS, false);
     static final Applied<String> SCHEME =
@@ -84,17 +85,20 @@ final class TlsKeys {
     static final Applied<String> SUPER_USER =
             CLIENT_KEYS
                     .prefixed("X509AuthenticationProvider.superUser", text(), "")
+                    .live()
                     .means("subject of the certificate of the super user");
     static final Applied<Boolean> SERVERS =
             QUORUM_KEYS
                     .plain("sslQuorum", onlyTrue(), false)
                     .with(PROTECTS)
+                    .live()
                     .means(
                             "servers use TLS for the connections between them. With"
                                     + " `tls.certificate` the default is `true`");
     static final Applied<Boolean> SERVERS_BOTH =
             QUORUM_KEYS
                     .plain("portUnification", onlyTrue(), false)
+                    .live()
                     .means(
                             "this server also accepts other servers without TLS, while you change"
                                     + " the ensemble to TLS. So do its pages");

@@ -75,6 +75,9 @@ final class ZooCfg {
             return;
         }
         settings.warnOfNote(given);
+        if (known != null) {
+            settings.noteLine(known, given);
+        }
         if (known != null && counts(known, given)) {
             put(known, given);
         }

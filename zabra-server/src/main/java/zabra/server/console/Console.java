@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import zabra.json.JsonObject;
 import zabra.network.client.ClientListener;
 import zabra.network.http.HttpPage;
@@ -31,7 +32,7 @@ public final class Console implements AutoCloseable {
     private final PeriodicTask timer = new PeriodicTask(THREAD_NAME);
 
     public Console(
-            ServerConfig config,
+            Supplier<ServerConfig> config,
             ServerStatus status,
             ClientListener listener,
             TreeBrowser browser,
@@ -50,17 +51,17 @@ public final class Console implements AutoCloseable {
         LoginApi login =
                 new LoginApi(
                         config,
-                        listener.takesSaslPasswords(),
+                        listener::takesSaslPasswords,
                         logins,
                         members.ownId(),
                         user -> dispatcher.allows(user.caller(), Right.CLIENT));
         OverviewApi overview =
                 new OverviewApi(
-                        config,
+                        config.get(),
                         status,
                         dispatcher,
                         new MemberProbes(config, status, dispatcher, certificates, clock));
-        pages = new ConsolePages(config.http().console(), login, members);
+        pages = new ConsolePages(config.get().http().console(), login, members);
         pages.add(
                 "state",
                 Access.OPEN,

@@ -3,7 +3,9 @@ package zabra.server.console;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.json.JsonObject;
@@ -27,33 +29,27 @@ final class LoginApi {
 
     private final long sid;
     private final Predicate<UserSession> admitted;
-    private final AuthConfig auth;
+    private final Supplier<ServerConfig> config;
+    private final BooleanSupplier saslPasswords;
     private final boolean ipIdentity;
     private final Logins logins;
 
-    /** The schemes for which a user can type a password. */
-    private final List<String> schemes = new ArrayList<>();
-
     LoginApi(
-            ServerConfig config,
-            boolean saslPasswords,
+            Supplier<ServerConfig> config,
+            BooleanSupplier saslPasswords,
             Logins logins,
             long sid,
             Predicate<UserSession> admitted) {
         this.sid = sid;
         this.admitted = admitted;
-        this.auth = config.auth();
-        this.ipIdentity = config.http().console().ipIdentity();
+        this.config = config;
+        this.saslPasswords = saslPasswords;
+        this.ipIdentity = config.get().http().console().ipIdentity();
         this.logins = logins;
-        if (saslPasswords) {
-            schemes.add(SaslAuthProvider.SCHEME);
-        }
-        if (auth.digestEnabled()) {
-            schemes.add(DigestAuthProvider.SCHEME);
-        }
     }
 
     LocalConnection.Client client(HttpCall call) {
+        AuthConfig auth = config.get().auth();
         List<Id> identities = new ArrayList<>();
         if (ipIdentity) {
             identities.add(new Id(IpAuthProvider.SCHEME, call.remoteHost()));
@@ -103,7 +99,16 @@ final class LoginApi {
                                                                 : id.id())));
     }
 
+    /** The schemes for which this user can type a password. */
     private List<String> schemes(UserSession user) {
+        AuthConfig auth = config.get().auth();
+        List<String> schemes = new ArrayList<>();
+        if (saslPasswords.getAsBoolean()) {
+            schemes.add(SaslAuthProvider.SCHEME);
+        }
+        if (auth.digestEnabled()) {
+            schemes.add(DigestAuthProvider.SCHEME);
+        }
         return schemes.stream()
                 .filter(scheme -> isAdmitted(user) || auth.enforceSchemes().contains(scheme))
                 .filter(scheme ->

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
 import zabra.network.client.SrvrClient;
 import zabra.network.tls.Certificates;
@@ -55,7 +56,7 @@ final class MemberProbes {
     private final ServerStatus status;
     private final Dispatcher dispatcher;
     private final Clock clock;
-    private final SrvrClient client;
+    private final Supplier<SrvrClient> client;
     private final boolean securePort;
     private final Map<Long, Probe> probes = new HashMap<>();
 
@@ -63,7 +64,7 @@ final class MemberProbes {
     private final Set<Long> withFacts = ConcurrentHashMap.newKeySet();
 
     MemberProbes(
-            ServerConfig config,
+            Supplier<ServerConfig> config,
             ServerStatus status,
             Dispatcher dispatcher,
             Certificates certificates,
@@ -72,11 +73,22 @@ final class MemberProbes {
         this.dispatcher = dispatcher;
         this.clock = clock;
         this.securePort =
-                config.tls().securePort().isListening()
-                        && (!config.clientPort().isListening()
-                                || isLoopback(config.clientPort().host()));
-        boolean tls = securePort || !config.tls().clientPort().takesPlain();
-        this.client = new SrvrClient(config.tls().clients().filter(_ -> tls).map(certificates::of));
+                config.get().tls().securePort().isListening()
+                        && (!config.get().clientPort().isListening()
+                                || isLoopback(config.get().clientPort().host()));
+        this.client =
+                () ->
+                        new SrvrClient(
+                                config.get()
+                                        .tls()
+                                        .clients()
+                                        .filter(_ ->
+                                                securePort
+                                                        || !config.get()
+                                                                .tls()
+                                                                .clientPort()
+                                                                .takesPlain())
+                                        .map(certificates::of));
     }
 
     private static boolean isLoopback(String host) {
@@ -135,7 +147,7 @@ final class MemberProbes {
             return MemberStatus.of(facts.get(), place(member), clock.monotonicMillis());
         }
         Optional<PeerAddress> address = address(member);
-        Optional<String> text = address.flatMap(client::ask);
+        Optional<String> text = address.flatMap(client.get()::ask);
         if (text.isPresent()) {
             withFacts.remove(sid);
             return parse(member, text.get());

@@ -1,6 +1,7 @@
 package zabra.server.control;
 
 import java.util.List;
+import zabra.network.client.LocalSocket;
 import zabra.protocol.Id;
 import zabra.tree.acl.Acls;
 
@@ -14,6 +15,11 @@ public record Caller(Origin origin, List<Id> identities, long sessionId, String 
 
     /** A member that asks for itself. */
     public static final Caller MEMBER = new Caller(Origin.MEMBER, List.of(), 0, "/:0");
+
+    /** The system user of this server, or the server itself. */
+    public static Caller localUser() {
+        return user(LocalSocket.identities(), 0, "127.0.0.1");
+    }
 
     /** What an entrance knows beside the identities. */
     public enum Origin {

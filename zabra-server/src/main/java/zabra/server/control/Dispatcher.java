@@ -173,7 +173,8 @@ public final class Dispatcher {
         }
     }
 
-    private void audit(Caller caller, Call<?> call, boolean succeeded) {
+    /** Also for an operation that the server has begun by itself. */
+    public void audit(Caller caller, Call<?> call, boolean succeeded) {
         if (call.operation().effect() instanceof Effect.Changes(String name)) {
             audit.changed(
                     caller.sessionId(),

@@ -3,6 +3,7 @@ package zabra.server.control;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.Peer;
@@ -33,6 +34,7 @@ import zabra.server.operations.AdminException;
 import zabra.server.operations.AdminException.Kind;
 import zabra.server.operations.Operation;
 import zabra.server.operations.Operations;
+import zabra.server.reload.Reloader;
 import zabra.server.reports.AccessReports;
 import zabra.server.reports.Diagnostics;
 import zabra.server.reports.LeaderMove;
@@ -119,9 +121,15 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
         bindWithTree(Operations.ACCESS_CHILDREN, (path, _) -> access.children(path));
     }
 
-    public void bindDiagnostics(ServerConfig config, ServerStatus status, Clock clock) {
-        FileListing files = new FileListing(config.dirs(), clock);
-        dispatcher.bind(Operations.SETTINGS, (_, _) -> StartSettings.of(config));
+    public void bindReload(Reloader reloader) {
+        dispatcher.bind(Operations.CHECK_RELOAD, (_, _) -> reloader.check());
+        dispatcher.bind(Operations.RELOAD, (confirmation, _) -> reloader.reload(confirmation));
+        dispatcher.bind(Operations.PROVE_LINK, (sid, _) -> reloader.proveTo(sid));
+    }
+
+    public void bindDiagnostics(Supplier<ServerConfig> config, ServerStatus status, Clock clock) {
+        FileListing files = new FileListing(config.get().dirs(), clock);
+        dispatcher.bind(Operations.SETTINGS, (_, _) -> StartSettings.of(config.get()));
         dispatcher.bind(
                 Operations.METRICS, (_, _) -> new Diagnostics.Text(MonitorReport.mntr(status)));
         dispatcher.bind(Operations.FILES, (_, _) -> files.list());

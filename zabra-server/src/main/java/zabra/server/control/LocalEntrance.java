@@ -3,7 +3,6 @@ package zabra.server.control;
 import java.io.IOException;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
-import zabra.network.client.LocalSocket;
 import zabra.server.operations.AdminException;
 import zabra.server.operations.Call;
 import zabra.server.operations.Envelope;
@@ -20,7 +19,7 @@ public record LocalEntrance(Dispatcher dispatcher) {
     private Record run(LocalRequest request) throws AdminException {
         return dispatcher.runOn(
                 request.server().orElse(dispatcher.ownId()),
-                Caller.user(LocalSocket.identities(), 0, "127.0.0.1"),
+                Caller.localUser(),
                 Call.parse(request.delete(), request.path()));
     }
 

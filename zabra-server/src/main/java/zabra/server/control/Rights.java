@@ -2,6 +2,7 @@ package zabra.server.control;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
@@ -16,7 +17,9 @@ import zabra.server.operations.Right;
  * @param readers who may read {@code /zookeeper/config}
  */
 public record Rights(
-        ServerConfig config, Predicate<List<Id>> administrators, Predicate<List<Id>> readers) {
+        Supplier<ServerConfig> config,
+        Predicate<List<Id>> administrators,
+        Predicate<List<Id>> readers) {
 
     public boolean has(Caller caller, Right right) {
         return switch (right) {
@@ -32,12 +35,12 @@ public record Rights(
             case ADMINISTRATOR ->
                     hasRequiredLogin(caller)
                             && administrators.test(caller.identities())
-                            && (config.monitor().localAccess() || !caller.isLocalUser());
+                            && (config.get().monitor().localAccess() || !caller.isLocalUser());
         };
     }
 
     private boolean hasRequiredLogin(Caller caller) {
-        AuthConfig auth = config.auth();
+        AuthConfig auth = config.get().auth();
         return !auth.enforceEnabled()
                 || caller.isLocalUser()
                 || caller.identities().stream()
@@ -47,7 +50,7 @@ public record Rights(
     private boolean isTrustedMonitor(Caller caller) {
         return switch (caller.origin()) {
             case MEMBER -> true;
-            case WORD, WORD_FROM_THIS_MACHINE -> config.words().allows(OwnWord.SAFE.text());
+            case WORD, WORD_FROM_THIS_MACHINE -> config.get().words().allows(OwnWord.SAFE.text());
             case USER -> false;
         };
     }

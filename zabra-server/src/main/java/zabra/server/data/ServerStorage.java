@@ -357,9 +357,11 @@ public final class ServerStorage {
      * The storage for syncing learners.
      *
      * @param treeLock the lock of the live tree
+     * @param linkBytesMax a leader may send such a znode, because it may have a higher {@code
+     *     jute.maxbuffer}
      */
-    public DiskSyncStorage syncStorage(double historyShare, TreeLock treeLock) {
-        int znodeBytesMax = config.tree().prepare().txnBytesMax();
+    public DiskSyncStorage syncStorage(double historyShare, TreeLock treeLock, long linkBytesMax) {
+        int znodeBytesMax = (int) Math.max(config.tree().prepare().txnBytesMax(), linkBytesMax);
         DiskSyncStorage storage =
                 new DiskSyncStorage(
                         snapshotDisk,

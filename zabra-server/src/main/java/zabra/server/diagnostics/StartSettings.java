@@ -12,8 +12,8 @@ import zabra.server.monitoring.ServerVersion;
 import zabra.server.reports.Diagnostics;
 
 /**
- * The keys and JVM flags with which the server has started. Nobody knows which flags of other
- * programs are secret, so a flag keeps its value only if that value cannot be a secret.
+ * The keys and JVM flags with which the server runs. Nobody knows which flags of other programs are
+ * secret, so a flag keeps its value only if that value cannot be a secret.
  */
 public final class StartSettings {
 

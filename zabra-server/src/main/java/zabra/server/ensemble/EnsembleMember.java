@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -62,6 +64,8 @@ public final class EnsembleMember {
     private final QuorumMonitor monitor;
     private final Ensemble ensemble;
     private final QuorumNetwork network;
+    private final LiveMembership live;
+    private final AtomicLong joins = new AtomicLong();
 
     public EnsembleMember(
             ServerConfig config,
@@ -82,7 +86,7 @@ public final class EnsembleMember {
                         member.membership().version(),
                         clock.wallMillis());
         ZabState state = disks.beginMember(member);
-        LiveMembership live =
+        live =
                 new LiveMembership(
                         member.self(),
                         configured,
@@ -93,10 +97,10 @@ public final class EnsembleMember {
                         live::everybody,
                         networkOptions(config, member, memory),
                         tls(member, certificates, live),
-                        logins.map(own -> own.withHosts(() -> hosts(live.everybody())))
+                        withHosts(logins)
                                 .map(own -> QuorumSasl.of(own, silenceMillis(config, member)))
                                 .orElse(QuorumSasl.OFF),
-                        disks.syncStorage(member.historyShare(), treeLock),
+                        disks.syncStorage(member.historyShare(), treeLock, memory.linkBytesMax()),
                         fatal::end);
         monitor =
                 new QuorumMonitor(
@@ -113,6 +117,26 @@ public final class EnsembleMember {
                         state,
                         network.port(),
                         member.clients());
+    }
+
+    private Optional<QuorumLogins> withHosts(Optional<QuorumLogins> logins) {
+        return logins.map(own -> own.withHosts(() -> hosts(live.everybody())));
+    }
+
+    /** See {@link QuorumNetwork#change}. */
+    public void change(Optional<QuorumTlsOptions> tls, Optional<QuorumLogins> logins) {
+        network.change(tls, withHosts(logins));
+    }
+
+    /** See {@link QuorumNetwork#probe}. */
+    public CompletableFuture<String> probe(
+            long sid, Optional<QuorumTlsOptions> tls, Optional<QuorumLogins> logins) {
+        return network.probe(sid, tls, withHosts(logins));
+    }
+
+    /** How often this server has begun to serve under a leader. */
+    public long joinCount() {
+        return joins.get();
     }
 
     private static QuorumTls tls(
@@ -250,6 +274,7 @@ public final class EnsembleMember {
         }
         listener.turnAway(alone);
         if (view.serving()) {
+            joins.incrementAndGet();
             FailoverWarmUp.begin();
         }
     }

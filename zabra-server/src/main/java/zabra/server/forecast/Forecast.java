@@ -35,6 +35,7 @@ public final class Forecast implements AutoCloseable {
     private static final long CLOSE_MILLIS = 500;
 
     private final PeriodicTask timer = new PeriodicTask("zabra-forecast");
+    private final NextStart nextStart;
     private final LinkEvidence links;
     private final SharedRead<List<Finding>> restart;
 
@@ -49,6 +50,7 @@ public final class Forecast implements AutoCloseable {
     public Forecast(
             Peer peer, ServerStatus status, ServerStorage storage, NextStart start, Clock clock) {
         this.clock = clock;
+        nextStart = start;
         startedMillis = clock.monotonicMillis();
         links = new LinkEvidence(peer, status, clock);
         restart = new SharedRead<>(start::check, clock);
@@ -82,6 +84,15 @@ public final class Forecast implements AutoCloseable {
                 && proof.runningMillis() == 0) {
             var _ = proof.within(0);
         }
+    }
+
+    public NextStart nextStart() {
+        return nextStart;
+    }
+
+    /** The settings have changed, so the next question checks the restart again. */
+    public void reloaded() {
+        restart.forget();
     }
 
     /** Renews the evidence that needs no write, for somebody who asks now. */

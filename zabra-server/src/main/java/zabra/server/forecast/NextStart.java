@@ -10,13 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.sasl.QuorumLogins;
 import zabra.network.tls.Certificates;
+import zabra.server.config.ConfigChange;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
+import zabra.server.config.KeyChange;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.ServerStorage;
@@ -25,6 +28,7 @@ import zabra.server.ports.ServerLogins;
 import zabra.server.reports.Finding;
 import zabra.server.run.StartException;
 import zabra.server.start.NeededPort;
+import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FailureText;
@@ -33,7 +37,8 @@ import zabra.storage.StorageException;
 
 /**
  * Finds out whether this server would come back as it runs now. It runs the steps of a start on
- * today's files, but changes nothing and reads no data. One thread at a time.
+ * today's files, but changes nothing and reads no data. One thread at a time, except for {@link
+ * #checkFiles}.
  */
 public final class NextStart {
 
@@ -47,7 +52,11 @@ public final class NextStart {
 
     private static final long LOGIN_RETRY_MILLIS = 3_600_000;
 
+    private final PresentSettings present;
+
+    /** As at the start. */
     private final ServerConfig running;
+
     private final ServerStatus status;
     private final ServerStorage storage;
     private final Certificates certificates;
@@ -57,7 +66,7 @@ public final class NextStart {
     // As the start has found them.
     private final List<Optional<Object>> directories;
     private final Map<Path, String> environment;
-    private final Map<Path, String> logins;
+
     private final List<Path> program;
 
     /** A failed login may lock an account, so the same files and keys are seldom tried again. */
@@ -67,11 +76,12 @@ public final class NextStart {
     private Optional<IOException> loginFailure = Optional.empty();
 
     public NextStart(
-            ServerConfig running,
+            PresentSettings present,
             ServerStatus status,
             ServerStorage storage,
             Certificates certificates) {
-        this.running = running;
+        this.present = present;
+        running = present.get();
         this.status = status;
         this.storage = storage;
         this.certificates = certificates;
@@ -81,7 +91,7 @@ public final class NextStart {
                         identity(running.dirs().snapshotFiles()),
                         identity(running.dirs().logFiles()));
         environment = StartFiles.environment(source.flatMap(ConfigSource::file));
-        logins = StartFiles.logins(running, false);
+
         program = StartFiles.program();
         triedLogins = List.of(StartFiles.logins(running, true), Set.of());
     }
@@ -138,30 +148,28 @@ public final class NextStart {
         List<Finding> found = new ArrayList<>();
         ServerConfig next = running;
         Set<String> changed = new TreeSet<>();
+        Set<String> live = new TreeSet<>();
         if (source.filter(ConfigSource::isRepeatable).isPresent()) {
             LoadedConfig loaded = source.get().readAgain();
             next = loaded.config();
-            changed.addAll(source.get().changedKeys(loaded.source().orElseThrow()));
+            for (KeyChange change : new ConfigChange(present.get(), loaded).changes()) {
+                changed.add(change.key());
+                if (change.state().equals(KeyChange.APPLIED)) {
+                    live.add(change.key());
+                }
+            }
         } else if (source.isPresent()) {
             found.add(
                     unknown("its configuration has come through a pipe", "Start it with a file."));
         }
-        checkDirectory(
-                "dataDir",
-                running.dirs().snapshotFiles(),
-                next.dirs().snapshotFiles(),
-                directories.getFirst());
-        checkDirectory(
-                "dataLogDir",
-                running.dirs().logFiles(),
-                next.dirs().logFiles(),
-                directories.getLast());
+        checkDirectories(next);
         next.dirs().verify();
         certificates.check(next.tlsPorts());
         checkLogins(next, Set.copyOf(changed));
         next = StartInputs.withoutLogins(next, FileSystemDisk::new, _ -> {}, _ -> {});
         compareMembers(next, changed);
         checkAddresses(next, !changed.isEmpty());
+        checkNames(next);
         if (!status.isServing()) {
             found.add(
                     unknown(
@@ -174,16 +182,11 @@ public final class NextStart {
                             "Wait until the server has read or replaced these files. Its log says"
                                     + " what it finds."));
         }
-        StartFiles.changed(logins, StartFiles.logins(next, false))
-                .forEach(file -> changed.add("the logins in " + file));
-        if (!changed.isEmpty()) {
-            found.add(
-                    Finding.warning(
-                            DIFFERS,
-                            "A restart would change " + String.join(", ", changed) + ".",
-                            "Take the change back. If you want the change, restart this server now,"
-                                    + " and check that it serves before you restart another."));
-        }
+        StartFiles.changed(logins(), StartFiles.logins(next, false))
+                .forEach(file ->
+                        (logins().containsKey(file) ? live : changed).add("the logins in " + file));
+        changed.removeAll(live);
+        found.addAll(differences(live, changed));
         processChange()
                 .ifPresent(what ->
                         found.add(
@@ -195,11 +198,82 @@ public final class NextStart {
         return found;
     }
 
+    private Map<Path, String> logins() {
+        return present.inputs().logins().files();
+    }
+
+    private static List<Finding> differences(Set<String> live, Set<String> fixed) {
+        List<Finding> found = new ArrayList<>();
+        if (!live.isEmpty()) {
+            found.add(
+                    Finding.warning(
+                            DIFFERS,
+                            "A reload or a restart would change " + String.join(", ", live) + ".",
+                            "Take the change back. If you want the change, run zabra reload"
+                                    + " zoo.cfg."));
+        }
+        if (!fixed.isEmpty()) {
+            found.add(
+                    Finding.warning(
+                            DIFFERS,
+                            "A restart would change " + String.join(", ", fixed) + ".",
+                            "Take the change back. If you want the change, restart this server now,"
+                                    + " and check that it serves before you restart another."));
+        }
+        return found;
+    }
+
+    /**
+     * Fails if the changed files would prevent the next start. It leaves out the data and DNS, so
+     * that a reload works in an outage.
+     *
+     * @return the changes, with the server lines and the environment files
+     */
+    public List<KeyChange> checkFiles(ServerConfig next, List<KeyChange> keys) throws IOException {
+        Map<String, KeyChange> byKey =
+                keys.stream().collect(Collectors.toMap(KeyChange::key, change -> change));
+        Set<String> changed = new TreeSet<>(byKey.keySet());
+        try {
+            checkDirectories(next);
+            ServerConfig stored =
+                    StartInputs.withoutLogins(next, FileSystemDisk::new, _ -> {}, _ -> {});
+            compareMembers(stored, changed);
+            if (keys.stream().anyMatch(change -> change.state().equals(KeyChange.WAITING))) {
+                certificates.check(next.tlsPorts());
+                ServerLogins _ = ServerLogins.read(next);
+                checkAddresses(stored, true);
+            }
+        } catch (IOException | StorageException e) {
+            throw new IOException(
+                    "The server would not start with these files: " + FailureText.of(e), e);
+        }
+        changedEnvironment().forEach(file -> changed.add(file.toString()));
+        return changed.stream()
+                .map(key -> byKey.getOrDefault(key, KeyChange.waiting(key)))
+                .toList();
+    }
+
+    private List<Path> changedEnvironment() {
+        return StartFiles.changed(
+                environment, StartFiles.environment(source.flatMap(ConfigSource::file)));
+    }
+
+    private void checkDirectories(ServerConfig next) throws IOException {
+        checkDirectory(
+                "dataDir",
+                running.dirs().snapshotFiles(),
+                next.dirs().snapshotFiles(),
+                directories.getFirst());
+        checkDirectory(
+                "dataLogDir",
+                running.dirs().logFiles(),
+                next.dirs().logFiles(),
+                directories.getLast());
+    }
+
     /** What only the next process could judge. */
     private Optional<String> processChange() {
-        return StartFiles.changed(
-                        environment, StartFiles.environment(source.flatMap(ConfigSource::file)))
-                .stream()
+        return changedEnvironment().stream()
                 .map(file -> file + " has changed")
                 .findFirst()
                 .or(() ->
@@ -252,7 +326,7 @@ public final class NextStart {
                         ServerLogins.read(next)
                                 .servers()
                                 .flatMap(QuorumLogins::ownLoginProblem)
-                                .filter(_ -> !StartFiles.logins(next, false).equals(logins))
+                                .filter(_ -> !StartFiles.logins(next, false).equals(logins()))
                                 .map(problem ->
                                         new IOException(
                                                 "servers with the same logins would refuse it. "
@@ -327,6 +401,9 @@ public final class NextStart {
                 throw new IOException(port + " cannot be opened: " + taken.get());
             }
         }
+    }
+
+    private static void checkNames(ServerConfig next) throws IOException {
         Optional<String> problem =
                 next.ensemble().stream()
                         .flatMap(own -> own.membership().members().values().stream())

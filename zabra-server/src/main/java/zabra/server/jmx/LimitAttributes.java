@@ -1,7 +1,9 @@
 package zabra.server.jmx;
 
+import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.ConnectionThrottle;
@@ -35,15 +37,18 @@ final class LimitAttributes {
     private void clients() {
         whole(
                 "MaxClientCnxnsPerHost",
+                "maxClientCnxns",
                 RuntimeLimits::connectionsPerClientMax,
                 (now, value) ->
                         new RuntimeLimits(atLeast(0, value), now.admission(), now.throttle()));
         admission(
                 "MinSessionTimeout",
+                "minSessionTimeout",
                 AdmissionLimits::minSessionTimeoutMillis,
                 (now, value) -> now.withSessionTimeouts(value, now.maxSessionTimeoutMillis()));
         admission(
                 "MaxSessionTimeout",
+                "maxSessionTimeout",
                 AdmissionLimits::maxSessionTimeoutMillis,
                 (now, value) -> now.withSessionTimeouts(now.minSessionTimeoutMillis(), value));
     }
@@ -51,15 +56,16 @@ final class LimitAttributes {
     private void requests() {
         admission(
                 "LargeRequestMaxBytes",
+                "largeRequestMaxBytes",
                 now -> (int) now.largeRequestMaxBytes(),
                 (now, value) -> now.withLargeRequestMaxBytes(atLeast(1, value)));
         throttle("ConnectionMaxTokens", 0, Part.TOKENS);
         throttle("ConnectionTokenFillTime", 1, Part.FILL_TIME);
         throttle("ConnectionTokenFillCount", 1, Part.FILL_COUNT);
         throttle("ConnectionFreezeTime", -1, Part.FREEZE_TIME);
-        share("ConnectionDropIncrease", Part.INCREASE);
-        share("ConnectionDropDecrease", Part.DECREASE);
-        share("ConnectionDecreaseRatio", Part.RATIO);
+        share("ConnectionDropIncrease", Part.DROP_INCREASE);
+        share("ConnectionDropDecrease", Part.DROP_DECREASE);
+        share("ConnectionDecreaseRatio", Part.DECREASE_RATIO);
     }
 
     private static int atLeast(int least, int value) {
@@ -71,20 +77,23 @@ final class LimitAttributes {
 
     private void whole(
             String name,
+            String key,
             Function<RuntimeLimits, Integer> read,
             BiFunction<RuntimeLimits, Integer, RuntimeLimits> with) {
         bean.settable(
                 name,
                 () -> read.apply(status.limits()),
-                value -> change(name, value, with.apply(status.limits(), value)));
+                value -> change(name, key, value, now -> with.apply(now, value)));
     }
 
     private void admission(
             String name,
+            String key,
             Function<AdmissionLimits, Integer> read,
             BiFunction<AdmissionLimits, Integer, AdmissionLimits> with) {
         whole(
                 name,
+                key,
                 now -> read.apply(now.admission()),
                 (now, value) -> now.with(with.apply(now.admission(), value)));
     }
@@ -92,6 +101,7 @@ final class LimitAttributes {
     private void throttle(String name, int least, Part part) {
         whole(
                 name,
+                part.key(),
                 now -> (int) part.of(now.throttle()),
                 (now, value) -> now.with(part.with(now.throttle(), atLeast(least, value))));
     }
@@ -104,15 +114,18 @@ final class LimitAttributes {
                     if (!(value >= 0 && value <= 1)) {
                         throw new IllegalArgumentException("it must be from 0 to 1");
                     }
-                    RuntimeLimits now = status.limits();
-                    ConnectionThrottle.Options next = part.with(now.throttle(), value);
-                    change(name, value, now.with(next));
+                    change(
+                            name,
+                            part.key(),
+                            value,
+                            now -> now.with(part.with(now.throttle(), value)));
                 });
     }
 
-    private void change(String name, Number value, RuntimeLimits next) {
-        status.change(next);
-        LOG.info("{} is {} now, set by JMX; a restart forgets that", name, value);
+    private void change(
+            String name, String key, Number value, UnaryOperator<RuntimeLimits> change) {
+        status.change(key, value, change);
+        LOG.info("{} is {} now, set by JMX; a reload or a restart forgets that", name, value);
     }
 
     /** One setting of the throttle. */
@@ -121,9 +134,13 @@ final class LimitAttributes {
         FILL_TIME,
         FILL_COUNT,
         FREEZE_TIME,
-        INCREASE,
-        DECREASE,
-        RATIO;
+        DROP_INCREASE,
+        DROP_DECREASE,
+        DECREASE_RATIO;
+
+        String key() {
+            return "connection_throttle_" + name().toLowerCase(Locale.ROOT);
+        }
 
         double of(ConnectionThrottle.Options options) {
             return switch (this) {
@@ -131,9 +148,9 @@ final class LimitAttributes {
                 case FILL_TIME -> options.fillMillis();
                 case FILL_COUNT -> options.fillCount();
                 case FREEZE_TIME -> options.freezeMillis();
-                case INCREASE -> options.dropIncrease();
-                case DECREASE -> options.dropDecrease();
-                case RATIO -> options.decreaseRatio();
+                case DROP_INCREASE -> options.dropIncrease();
+                case DROP_DECREASE -> options.dropDecrease();
+                case DECREASE_RATIO -> options.decreaseRatio();
             };
         }
 
@@ -143,9 +160,9 @@ final class LimitAttributes {
                     this == FILL_TIME ? (long) value : options.fillMillis(),
                     this == FILL_COUNT ? (int) value : options.fillCount(),
                     this == FREEZE_TIME ? (long) value : options.freezeMillis(),
-                    this == INCREASE ? value : options.dropIncrease(),
-                    this == DECREASE ? value : options.dropDecrease(),
-                    this == RATIO ? value : options.decreaseRatio(),
+                    this == DROP_INCREASE ? value : options.dropIncrease(),
+                    this == DROP_DECREASE ? value : options.dropDecrease(),
+                    this == DECREASE_RATIO ? value : options.decreaseRatio(),
                     options.weighted(),
                     options.globalWeight(),
                     options.renewWeight());

@@ -1,5 +1,6 @@
 package zabra.server.jmx;
 
+import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
@@ -12,8 +13,8 @@ final class MemberBean {
     private MemberBean() {}
 
     /** The ensemble. */
-    static Bean ensemble(String name, QuorumStatus member, ServerConfig server) {
-        EnsembleConfig config = server.ensemble().orElseThrow();
+    static Bean ensemble(String name, QuorumStatus member, Supplier<ServerConfig> server) {
+        EnsembleConfig config = server.get().ensemble().orElseThrow();
         return new Bean("An ensemble")
                 .with("Name", String.class, () -> name)
                 .with("QuorumSize", int.class, member::voterCount)
@@ -25,11 +26,12 @@ final class MemberBean {
                         "PortUnification",
                         boolean.class,
                         () ->
-                                config.ports()
-                                        .tls()
+                                server.get()
+                                        .ensemble()
+                                        .flatMap(own -> own.ports().tls())
                                         .map(tls -> tls.accepts().takesPlain())
                                         .orElse(false))
-                .with("DigestEnabled", boolean.class, () -> server.tree().tree().digest());
+                .with("DigestEnabled", boolean.class, () -> server.get().tree().tree().digest());
     }
 
     /** The bean of one member. */
@@ -52,8 +54,9 @@ final class MemberBean {
             Bean bean,
             ServerStatus status,
             QuorumStatus member,
-            ServerConfig config,
+            Supplier<ServerConfig> present,
             String started) {
+        ServerConfig config = present.get();
         EnsembleConfig ensemble = config.ensemble().orElseThrow();
         bean.with("State", String.class, () -> member.peerState().split(" ", 2)[0])
                 .with("ConfigVersion", long.class, () -> member.membership().version())
@@ -70,7 +73,7 @@ final class MemberBean {
                         "Tick",
                         int.class,
                         () -> (int) (status.uptimeMillis() / config.sessions().tickMillis()))
-                .with("MaxCnxns", int.class, () -> config.connections().totalMax())
+                .with("MaxCnxns", int.class, () -> present.get().connections().totalMax())
                 .with("StartTime", String.class, () -> started);
         LimitAttributes.clientsTo(bean, status);
     }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.Supplier;
 import zabra.server.config.ServerConfig;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
@@ -17,14 +18,17 @@ final class ServerBean {
     private ServerBean() {}
 
     /** The attributes that it has in every role. */
-    static Bean of(ServerStatus status, ServerConfig config) {
+    static Bean of(ServerStatus status, Supplier<ServerConfig> config) {
         Bean bean = new Bean("A server that clients connect to");
         String started = date(System.currentTimeMillis() - status.uptimeMillis());
         bean.with("Version", String.class, ServerVersion.CURRENT::asReference)
                 .with("StartTime", String.class, () -> started)
                 .with("ClientPort", String.class, () -> port(status.clientPort()))
                 .with("SecureClientPort", String.class, () -> port(status.secureClientPort()))
-                .with("SecureClientAddress", String.class, () -> config.tls().securePort().host());
+                .with(
+                        "SecureClientAddress",
+                        String.class,
+                        () -> config.get().tls().securePort().host());
         measuredTo(bean, status);
         configuredTo(bean, config);
         AbsentSettings.serverTo(bean);
@@ -65,16 +69,22 @@ final class ServerBean {
                 .with("MaxClientResponseSize", int.class, () -> (int) status.responseBytes().max());
     }
 
-    private static void configuredTo(Bean bean, ServerConfig config) {
-        bean.with("TickTime", int.class, () -> config.sessions().tickMillis())
-                .with("MaxCnxns", int.class, () -> config.connections().totalMax())
-                .with("JuteMaxBufferSize", int.class, () -> config.requests().frameBytesMax())
-                .with("LargeRequestThreshold", int.class, () -> config.requests().largeBytes())
-                .with("RequestThrottleLimit", int.class, () -> config.requests().pipelineMax())
+    private static void configuredTo(Bean bean, Supplier<ServerConfig> config) {
+        bean.with("TickTime", int.class, () -> config.get().sessions().tickMillis())
+                .with("MaxCnxns", int.class, () -> config.get().connections().totalMax())
+                .with("JuteMaxBufferSize", int.class, () -> config.get().requests().frameBytesMax())
+                .with(
+                        "LargeRequestThreshold",
+                        int.class,
+                        () -> config.get().requests().largeBytes())
+                .with(
+                        "RequestThrottleLimit",
+                        int.class,
+                        () -> config.get().requests().pipelineMax())
                 .with(
                         "ThrottledOpWaitTime",
                         int.class,
-                        () -> config.requests().throttledOpMillis());
+                        () -> config.get().requests().throttledOpMillis());
     }
 
     /** Adds the attributes of a follower or observer. */

@@ -36,14 +36,14 @@ public final class ServerBeans implements AutoCloseable {
     private static final long LOOK_NANOS = 2_000_000_000;
 
     private final ServerStatus status;
-    private final ServerConfig config;
+    private final Supplier<ServerConfig> config;
     private final BeanSet lasting = new BeanSet();
     private final BeanSet passing = new BeanSet();
     private boolean open;
     private boolean busy;
     private long lookedNanos;
 
-    public ServerBeans(ServerStatus status, ServerConfig config) {
+    public ServerBeans(ServerStatus status, Supplier<ServerConfig> config) {
         this.status = status;
         this.config = config;
     }

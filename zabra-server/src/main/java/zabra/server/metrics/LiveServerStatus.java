@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.peer.Peer;
@@ -22,8 +23,8 @@ import zabra.protocol.Acl;
 import zabra.protocol.HeapBytes;
 import zabra.server.admin.AdminCounts;
 import zabra.server.capacity.CapacityMonitor;
+import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
-import zabra.server.config.ServerConfig;
 import zabra.server.events.CountSinceReset;
 import zabra.server.events.ServerEvents;
 import zabra.server.monitoring.CapacityWarning;
@@ -41,6 +42,7 @@ import zabra.server.ports.ClientPorts;
 import zabra.server.run.DiskStats;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaQueries;
+import zabra.server.start.PresentSettings;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 import zabra.tree.watch.WatchSummary;
@@ -50,7 +52,7 @@ public final class LiveServerStatus implements ServerStatus {
     /** A report exists as a growing buffer, as a string and as bytes. */
     private static final int REPORT_COPIES = 4;
 
-    private final ServerConfig config;
+    private final PresentSettings config;
     private final Peer peer;
     private final Clock clock;
     private final ServerEvents events;
@@ -76,7 +78,7 @@ public final class LiveServerStatus implements ServerStatus {
     private ServerMetrics metrics;
 
     public LiveServerStatus(
-            ServerConfig config,
+            PresentSettings config,
             Peer peer,
             Clock clock,
             ServerEvents events,
@@ -91,7 +93,8 @@ public final class LiveServerStatus implements ServerStatus {
         this.startedMillis = clock.monotonicMillis();
         this.replica = new ReplicaQueries(peer.replica());
         this.member =
-                config.ensemble()
+                config.get()
+                        .ensemble()
                         .map(_ ->
                                 new LiveQuorumStatus(
                                         events.membership(),
@@ -209,15 +212,14 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public RuntimeLimits limits() {
-        return new RuntimeLimits(
-                listener.perClientMax(), peer.connections().admission(), peer.throttle().options());
+        return RuntimeLimits.of(config.get());
     }
 
     @Override
-    public void change(RuntimeLimits limits) {
-        listener.changePerClientMax(limits.connectionsPerClientMax());
-        peer.connections().change(limits.admission());
-        peer.throttle().change(limits.throttle());
+    public void change(String key, Number value, UnaryOperator<RuntimeLimits> change) {
+        config.change(now ->
+                ConfigSource.noteJmx(
+                        change.apply(RuntimeLimits.of(now)).putInto(now), key, value.toString()));
     }
 
     @Override
@@ -338,12 +340,12 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public long dataDirBytes() {
-        return DataFiles.size(config.dirs().snapshotFiles());
+        return DataFiles.size(config.get().dirs().snapshotFiles());
     }
 
     @Override
     public long logDirBytes() {
-        return DataFiles.size(config.dirs().logFiles());
+        return DataFiles.size(config.get().dirs().logFiles());
     }
 
     @Override
@@ -358,7 +360,7 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public Optional<SnapshotFile> lastSnapshot() {
-        return DataFiles.newestSnapshot(config.dirs().snapshotFiles());
+        return DataFiles.newestSnapshot(config.get().dirs().snapshotFiles());
     }
 
     @Override
@@ -373,12 +375,12 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public long serverId() {
-        return config.ensemble().map(EnsembleConfig::sid).orElse(0L);
+        return config.get().ensemble().map(EnsembleConfig::sid).orElse(0L);
     }
 
     @Override
     public String zone() {
-        return config.ensemble().map(EnsembleConfig::zone).orElse("");
+        return config.get().ensemble().map(EnsembleConfig::zone).orElse("");
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import zabra.network.client.ClientListener;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.port.Clock;
@@ -25,9 +26,9 @@ final class OpenConnections {
 
     private final ClientListener listener;
     private final Clock clock;
-    private final ServerConfig config;
+    private final Supplier<ServerConfig> config;
 
-    OpenConnections(ClientListener listener, Clock clock, ServerConfig config) {
+    OpenConnections(ClientListener listener, Clock clock, Supplier<ServerConfig> config) {
         this.listener = listener;
         this.clock = clock;
         this.config = config;
@@ -142,7 +143,7 @@ final class OpenConnections {
 
     /** Groups connections by the wall-clock time at which they expire. */
     SortedMap<Long, List<ConnectionStatus>> expiryBuckets() {
-        int tick = config.sessions().tickMillis();
+        int tick = config.get().sessions().tickMillis();
         long wallMinusMonotonic = clock.wallMillis() - clock.monotonicMillis();
         SortedMap<Long, List<ConnectionStatus>> buckets = new TreeMap<>();
         for (ConnectionStatus connection : all()) {
@@ -151,7 +152,7 @@ final class OpenConnections {
             long timeout =
                     connection.hasSession()
                             ? connection.session().timeoutMillis()
-                            : config.connections().sessionlessTimeoutMillis();
+                            : config.get().connections().sessionlessTimeoutMillis();
             long deadline = ((since + timeout) / tick + 1) * tick;
             buckets.computeIfAbsent(deadline, _ -> new ArrayList<>()).add(connection);
         }

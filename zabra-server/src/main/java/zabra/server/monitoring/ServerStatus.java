@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import zabra.tree.watch.WatchSummary;
 
 /**
@@ -69,8 +70,8 @@ public interface ServerStatus {
     /** Limits as they are now. */
     RuntimeLimits limits();
 
-    /** Changes the limits for new connections. */
-    void change(RuntimeLimits limits);
+    /** JMX gives a key of {@code zoo.cfg} this value, until the next reload or restart. */
+    void change(String key, Number value, UnaryOperator<RuntimeLimits> change);
 
     /** The ephemerals of a session. */
     List<String> ephemeralPaths(long sessionId);

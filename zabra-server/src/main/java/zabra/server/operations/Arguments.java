@@ -31,6 +31,9 @@ public record Arguments<A>(String syntax, Function<A, String> writer, Parser<A> 
     static final Arguments<Long> SERVER =
             new Arguments<>("/N", sid -> "/" + sid, text -> Long.parseLong(value(text)));
 
+    static final Arguments<String> CONFIRMATION =
+            new Arguments<>(
+                    "[/CONFIRMATION]", text -> text.isEmpty() ? "" : "/" + text, Arguments::value);
     static final Arguments<Long> SESSION =
             new Arguments<>("/ID", id -> "/0x" + Long.toHexString(id), Arguments::session);
 

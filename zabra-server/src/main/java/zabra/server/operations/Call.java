@@ -41,8 +41,13 @@ public record Call<R extends Record>(Operation<?, R> operation, String arguments
 
     /** How long a caller waits for the member that runs the operation. */
     public int timeoutMillis() {
-        if (!onlyLooks() || operation.has(Trait.NEEDS_QUORUM)) {
+        if (!onlyLooks()
+                || operation.has(Trait.NEEDS_QUORUM)
+                || operation.has(Trait.ASKS_MEMBERS)) {
             return CHANGE_MILLIS;
+        }
+        if (operation.has(Trait.CONNECTS)) {
+            return 2 * LOOK_MILLIS;
         }
         return operation.equals(Operations.FACTS) ? FACTS_MILLIS : LOOK_MILLIS;
     }

@@ -22,6 +22,10 @@ public record Operation<A, R extends Record>(
     /** What sets an operation apart. */
     public enum Trait {
         NEEDS_QUORUM,
+        /** The operation waits for a new connection to another member. */
+        CONNECTS,
+        /** The operation waits for such operations of other members. */
+        ASKS_MEMBERS,
 
         /**
          * The reply shows the tree or the sessions, which are old on a server without a quorum.

@@ -10,6 +10,7 @@ import zabra.server.reports.AccessReports;
 import zabra.server.reports.Diagnostics;
 import zabra.server.reports.LeaderMove;
 import zabra.server.reports.LoadQuery;
+import zabra.server.reports.Reload;
 import zabra.server.reports.Reports;
 import zabra.server.reports.Reports.None;
 import zabra.server.reports.ServerFacts;
@@ -310,7 +311,7 @@ public final class Operations {
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
                     "0.5.0",
-                    "the keys and JVM flags of the start, without secrets");
+                    "the present keys and the JVM flags, without secrets");
 
     public static final Operation<None, Diagnostics.Text> METRICS =
             declare(
@@ -341,6 +342,37 @@ public final class Operations {
                     Effect.LOOKS,
                     "0.5.0",
                     "a thread dump");
+
+    public static final Operation<None, Reload> CHECK_RELOAD =
+            declare(
+                    "/check-reload",
+                    Arguments.NONE,
+                    Reload.class,
+                    Right.ADMINISTRATOR,
+                    Effect.LOOKS,
+                    "0.5.0",
+                    "what a reload would do",
+                    Trait.ASKS_MEMBERS);
+    public static final Operation<String, Reload> RELOAD =
+            declare(
+                    "/reload",
+                    Arguments.CONFIRMATION,
+                    Reload.class,
+                    Right.ADMINISTRATOR,
+                    new Effect.Changes("reload"),
+                    "0.5.0",
+                    "applies the changed files",
+                    Trait.ASKS_MEMBERS);
+    public static final Operation<Long, Reload.Proof> PROVE_LINK =
+            declare(
+                    "/prove-link",
+                    Arguments.SERVER,
+                    Reload.Proof.class,
+                    Right.RULES_ADMINISTRATOR,
+                    Effect.LOOKS,
+                    "0.5.0",
+                    "opens a new connection to server N, before that server reloads",
+                    Trait.CONNECTS);
 
     private Operations() {}
 

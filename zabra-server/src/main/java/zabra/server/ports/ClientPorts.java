@@ -23,7 +23,7 @@ public final class ClientPorts {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPorts.class);
 
     private final ClientPortOptions plain;
-    private final TlsConfig tls;
+    private volatile TlsConfig tls;
     private final Certificates certificates;
     private final Handshakes handshakes;
 
@@ -52,7 +52,7 @@ public final class ClientPorts {
         if (plain.isListening()) {
             PortMode mode = tls.clientPort();
             if (mode.takesTls()) {
-                listener.start(plain, port(mode));
+                listener.start(plain, port(false));
             } else {
                 listener.start(plain);
             }
@@ -68,7 +68,7 @@ public final class ClientPorts {
         }
         if (tls.securePort().isListening()) {
             try {
-                listener.startSecure(tls.securePort(), port(PortMode.TLS));
+                listener.startSecure(tls.securePort(), port(true));
             } catch (BindException e) {
                 throw new StartException(
                         ServerExit.FAILED,
@@ -101,20 +101,25 @@ public final class ClientPorts {
                 new ClientPortOptions(address.port(), address.host(), plain.backlog());
         listener.unbind(secure);
         if (secure) {
-            listener.startSecure(port, port(PortMode.TLS));
+            listener.startSecure(port, port(true));
         } else if (tls.clientPort().takesTls()) {
-            listener.start(port, port(tls.clientPort()));
+            listener.start(port, port(false));
         } else {
             listener.start(port);
         }
         LOG.info("Serving clients on port {}{}", address.port(), secure ? " by TLS" : "");
     }
 
-    private TlsPort port(PortMode mode) {
+    /** Changes whether a client port that has TLS also accepts plain text. */
+    public void change(TlsConfig next) {
+        tls = next;
+    }
+
+    private TlsPort port(boolean secure) {
         return new TlsPort(
                 certificates.of(tls.clients().orElseThrow()),
                 handshakes,
-                mode.takesPlain(),
+                _ -> !secure && tls.clientPort().takesPlain(),
                 Caller.CLIENT);
     }
 

@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.EventLoops;
+import zabra.network.client.RecentClients;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpBindException;
 import zabra.network.http.HttpCall;
@@ -24,7 +25,7 @@ import zabra.network.tls.Caller;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.Handshakes;
 import zabra.network.tls.PortMode;
-import zabra.network.tls.TlsContext;
+import zabra.network.tls.TlsOptions;
 import zabra.network.tls.TlsPort;
 import zabra.peer.durable.LogWriter;
 import zabra.peer.replica.Replica;
@@ -62,10 +63,8 @@ public final class HttpPorts implements AutoCloseable {
     /** Null until a port is asked for. */
     private HttpServer http;
 
-    /** For the health and metrics ports; empty for plain text. */
-    private final Optional<TlsPort> tls;
-
-    private final HttpClient client;
+    private final RecentClients plainReaders = new RecentClients();
+    private volatile ServerConfig present;
 
     private final HealthPages health;
     private final HttpConfig config;
@@ -80,12 +79,7 @@ public final class HttpPorts implements AutoCloseable {
     public HttpPorts(ServerConfig server, Certificates certificates, Fatal fatal) {
         this.config = server.http();
         this.certificates = certificates;
-        TlsConfig tls = server.tls();
-        Optional<Supplier<TlsContext>> own = tls.readers().map(certificates::of);
-        this.client =
-                own.map(context -> HttpClient.secure(context, tls.pages().takesPlain()))
-                        .orElseGet(HttpClient::plain);
-        this.tls = own.map(context -> tlsPort(context, tls.pages()));
+        this.present = server;
         this.health =
                 new HealthPages(fatal::isEnding, server.ensemble().map(EnsembleConfig::membership));
     }
@@ -93,19 +87,24 @@ public final class HttpPorts implements AutoCloseable {
     /** Opens the health and metrics ports that are configured. */
     public void open() throws HttpBindException {
         if (config.health().isListening()) {
-            healthPort = server().start("health.port", config.health(), tls, health.pages());
+            healthPort =
+                    server().start(
+                                    "health.port",
+                                    config.health(),
+                                    pagesTls("the health port"),
+                                    health.pages());
             LOG.info("Serving /livez, /readyz and /startupz on port {}", healthPort);
         }
         boolean shared = false;
         if (config.secureMetrics().isPresent()) {
             HttpConfig.SecurePort secure = config.secureMetrics().get();
             shared = secure.port().equals(config.metrics());
-            TlsPort port =
-                    tlsPort(certificates.of(secure.tls()), shared ? PortMode.BOTH : PortMode.TLS);
+            boolean plainToo = shared;
+            TlsPort port = tlsPort(secure.tls(), _ -> plainToo);
             openMetrics("metricsProvider.httpsPort", secure.port(), Optional.of(port));
         }
         if (config.metrics().isListening() && !shared) {
-            openMetrics("metricsProvider.httpPort", config.metrics(), tls);
+            openMetrics("metricsProvider.httpPort", config.metrics(), pagesTls("the metrics port"));
         }
     }
 
@@ -115,9 +114,44 @@ public final class HttpPorts implements AutoCloseable {
         LOG.info("Serving /metrics on port {}", metricsPort);
     }
 
-    private static TlsPort tlsPort(Supplier<TlsContext> context, PortMode mode) {
+    private TlsPort tlsPort(TlsOptions options, Predicate<InetAddress> plainToo) {
         return new TlsPort(
-                context, new Handshakes(HANDSHAKES_MAX), mode.takesPlain(), Caller.READER);
+                certificates.of(options), new Handshakes(HANDSHAKES_MAX), plainToo, Caller.READER);
+    }
+
+    /** Empty for plain text. */
+    private Optional<TlsPort> pagesTls(String name) {
+        return present.tls()
+                .readers()
+                .map(options ->
+                        tlsPort(
+                                options,
+                                reader -> admitsPlain(present.tls().pages(), reader, name)));
+    }
+
+    private boolean admitsPlain(PortMode mode, InetAddress reader, String name) {
+        if (mode.takesPlain()) {
+            plainReaders.add(RecentClients.Client.monitor(reader.getHostAddress(), name));
+        }
+        return mode.takesPlain();
+    }
+
+    /** Who has used plain text at a port that also has TLS. */
+    public RecentClients plainReaders() {
+        return plainReaders;
+    }
+
+    /** Changes whether the ports that have TLS also accept plain text. */
+    public void change(ServerConfig next) {
+        present = next;
+    }
+
+    private HttpClient client() {
+        TlsConfig tls = present.tls();
+        return tls.readers()
+                .map(options ->
+                        HttpClient.secure(certificates.of(options), tls.pages().takesPlain()))
+                .orElseGet(HttpClient::plain);
     }
 
     private HttpServer server() {
@@ -137,7 +171,15 @@ public final class HttpPorts implements AutoCloseable {
             return;
         }
         Optional<TlsPort> port =
-                admin.tls().map(options -> tlsPort(certificates.of(options), admin.mode()));
+                admin.tls()
+                        .map(options ->
+                                tlsPort(
+                                        options,
+                                        reader ->
+                                                admitsPlain(
+                                                        present.http().admin().mode(),
+                                                        reader,
+                                                        "the admin server")));
         try {
             adminPort = server().start("admin.serverPort", admin.port(), port, commands.pages());
             LOG.info("Serving {} on port {}", admin.url(), adminPort);
@@ -157,18 +199,20 @@ public final class HttpPorts implements AutoCloseable {
             throws HttpBindException {
         HttpPortOptions port = config.console().port();
         InetAddress address = port.address().getAddress();
-        boolean plainToo =
-                address != null
-                        && address.isLoopbackAddress()
-                        && server.clientPort().isListening()
-                        && server.tls().clientPort().takesPlain();
+        boolean onLoopback =
+                address != null && address.isLoopbackAddress() && server.clientPort().isListening();
+        boolean plainToo = onLoopback && server.tls().clientPort().takesPlain();
         Optional<TlsPort> secure =
                 server.tls()
                         .clients()
                         .map(options ->
                                 tlsPort(
-                                        certificates.of(options),
-                                        plainToo ? PortMode.BOTH : PortMode.TLS));
+                                        options,
+                                        _ ->
+                                                onLoopback
+                                                        && present.tls()
+                                                                .clientPort()
+                                                                .takesPlain()));
         consolePort = server().start("console.port", port, secure, pages);
         LOG.info(
                 "Serving the console on {} port {} by {}",
@@ -237,7 +281,7 @@ public final class HttpPorts implements AutoCloseable {
             VoterLists.check(
                     configured,
                     ensemble.reconfiguration(),
-                    new VoterPages(ensemble.sid(), configured, healthPort, client));
+                    new VoterPages(ensemble.sid(), configured, healthPort, client()));
         }
     }
 
@@ -250,7 +294,7 @@ public final class HttpPorts implements AutoCloseable {
     public void awaitOtherVoters(EnsembleConfig ensemble, BooleanSupplier pause) {
         if (status != null) {
             Membership now = status.member().orElseThrow().membership();
-            VoterPages others = new VoterPages(ensemble.sid(), now, healthPort, client);
+            VoterPages others = new VoterPages(ensemble.sid(), now, healthPort, client());
             new StopWait(ensemble.sid(), now, others, health).await(pause);
         }
     }

@@ -1,6 +1,8 @@
 package zabra.server.ports;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import zabra.network.sasl.KerberosRefusedException;
@@ -9,6 +11,7 @@ import zabra.network.sasl.QuorumSaslOptions;
 import zabra.network.sasl.SaslOptions;
 import zabra.network.sasl.SaslServers;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.StartFiles;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
 
@@ -17,8 +20,10 @@ import zabra.server.run.StartException;
  *
  * @param clients empty if clients cannot log in by SASL
  * @param servers empty if servers do not log in to each other
+ * @param files the checksums of the files that have the logins
  */
-public record ServerLogins(Optional<SaslServers> clients, Optional<QuorumLogins> servers) {
+public record ServerLogins(
+        Optional<SaslServers> clients, Optional<QuorumLogins> servers, Map<Path, String> files) {
     /**
      * Reads the file, and logs in to Kerberos if the file says so.
      *
@@ -26,8 +31,8 @@ public record ServerLogins(Optional<SaslServers> clients, Optional<QuorumLogins>
      */
     public static ServerLogins read(ServerConfig config) throws StartException {
         Optional<SaslOptions> clients = config.auth().sasl();
-        Optional<QuorumSaslOptions> servers =
-                config.ensemble().flatMap(member -> member.ports().sasl());
+        Optional<QuorumSaslOptions> servers = ofServers(config);
+        Map<Path, String> files = StartFiles.logins(config, false);
         try {
             return new ServerLogins(
                     clients.isEmpty()
@@ -35,13 +40,45 @@ public record ServerLogins(Optional<SaslServers> clients, Optional<QuorumLogins>
                             : Optional.ofNullable(SaslServers.start(clients.get())),
                     servers.isEmpty()
                             ? Optional.empty()
-                            : Optional.of(QuorumLogins.start(servers.get(), Set::of)));
+                            : Optional.of(QuorumLogins.start(servers.get(), Set::of)),
+                    files);
         } catch (IOException e) {
             // A restart may help if the KDC has refused, for example because of the clock.
             ServerExit exit =
                     e instanceof KerberosRefusedException ? ServerExit.FAILED : ServerExit.INVALID;
             throw new StartException(exit, e.getMessage(), e);
         }
+    }
+
+    private static Optional<QuorumSaslOptions> ofServers(ServerConfig config) {
+        return config.ensemble().flatMap(member -> member.ports().sasl());
+    }
+
+    /**
+     * Reads the files again if they or their keys have changed. Unchanged logins between servers
+     * keep their Kerberos tickets.
+     *
+     * @param before the configuration of these logins
+     */
+    public ServerLogins readAgain(ServerConfig before, ServerConfig next) throws IOException {
+        if (files.equals(StartFiles.logins(next, false))
+                && before.auth().sasl().equals(next.auth().sasl())
+                && ofServers(before).equals(ofServers(next))) {
+            return this;
+        }
+        ServerLogins fresh = read(next);
+        if (clients.filter(SaslServers::hasUsers).isPresent()
+                && fresh.clients.filter(SaslServers::hasUsers).isEmpty()) {
+            throw new IOException(
+                    next.auth().sasl().orElseThrow().jaasFile()
+                            + " has no users any more. Complete the file, or restart the server to"
+                            + " switch logins off");
+        }
+        return new ServerLogins(
+                fresh.clients,
+                servers.filter(own -> own.isSameAs(fresh.servers.orElseThrow()))
+                        .or(() -> fresh.servers),
+                fresh.files);
     }
 
     /** False if this server uses Kerberos, and no KDC answered. */

@@ -40,9 +40,10 @@ public final class SnapshotThread implements SnapshotPort {
      */
     private record Job(StateImage image, long generation, CompletableFuture<Long> asked) {}
 
+    private record Purge(int retain, long intervalMillis) {}
+
     private final Snapshots snapshots;
-    private final int retain;
-    private final long purgeIntervalMillis;
+    private volatile Purge purge;
     private final DiskStats stats;
     private final Fatal fatal;
     private final BlockingQueue<Job> queue = new LinkedBlockingQueue<>();
@@ -73,8 +74,7 @@ public final class SnapshotThread implements SnapshotPort {
             DiskStats stats,
             Fatal fatal) {
         this.snapshots = snapshots;
-        this.retain = retain;
-        this.purgeIntervalMillis = purgeIntervalMillis;
+        this.purge = new Purge(retain, purgeIntervalMillis);
         this.stats = stats;
         this.fatal = fatal;
         this.thread = new Thread(this::run, "zabra-snapshot");
@@ -82,6 +82,15 @@ public final class SnapshotThread implements SnapshotPort {
 
     public void start() {
         thread.start();
+    }
+
+    /** With other values, the first purge is at once, as after a start. */
+    public void changePurge(int retain, long intervalMillis) {
+        Purge next = new Purge(retain, intervalMillis);
+        if (!next.equals(purge)) {
+            purge = next;
+            queue.add(LOOK_UP);
+        }
     }
 
     /** Lets a running snapshot finish, then ends the thread. */
@@ -140,7 +149,8 @@ public final class SnapshotThread implements SnapshotPort {
     }
 
     private void run() {
-        long nextPurge = purgeIntervalMillis > 0 ? System.nanoTime() : Long.MAX_VALUE;
+        Purge planned = null;
+        long nextPurge = Long.MAX_VALUE;
         long wait = LULL_NANOS;
         try {
             while (!stopping || !queue.isEmpty()) {
@@ -153,9 +163,13 @@ public final class SnapshotThread implements SnapshotPort {
                     held.remove(job.image);
                     waiting.decrementAndGet();
                 }
+                if (!purge.equals(planned)) {
+                    planned = purge;
+                    nextPurge = planned.intervalMillis > 0 ? System.nanoTime() : Long.MAX_VALUE;
+                }
                 if (nextPurge != Long.MAX_VALUE && System.nanoTime() - nextPurge >= 0) {
-                    nextPurge += purgeIntervalMillis * 1_000_000;
-                    purge();
+                    nextPurge += planned.intervalMillis * 1_000_000;
+                    purge(planned.retain, planned.intervalMillis);
                 }
                 // An idle server should not wake up for nothing.
                 wait = job == null ? untilPurge(nextPurge) : LULL_NANOS;
@@ -237,7 +251,7 @@ public final class SnapshotThread implements SnapshotPort {
                 nanos / 1_000_000);
     }
 
-    private void purge() {
+    private void purge(int retain, long purgeIntervalMillis) {
         try {
             int deleted = snapshots.purge(retain, this::damaged);
             if (deleted > 0) {

@@ -2,6 +2,7 @@ package zabra.server.words;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import zabra.server.config.ServerConfig;
 import zabra.server.monitoring.ReportTooLargeException;
 import zabra.server.monitoring.ServerStatus;
@@ -12,10 +13,10 @@ public final class FourLetterWords {
     private static final long TRACE_MASK_DEFAULT = 306;
 
     private final ServerStatus status;
-    private final ServerConfig config;
+    private final Supplier<ServerConfig> config;
     private final AtomicLong traceMask = new AtomicLong(TRACE_MASK_DEFAULT);
 
-    public FourLetterWords(ServerStatus status, ServerConfig config) {
+    public FourLetterWords(ServerStatus status, Supplier<ServerConfig> config) {
         this.status = status;
         this.config = config;
     }
@@ -35,7 +36,7 @@ public final class FourLetterWords {
      */
     public int argumentBytes(int word) {
         return FourLetterWord.of(word) == FourLetterWord.STMK
-                        && config.words().allows(FourLetterWord.STMK.text())
+                        && config.get().words().allows(FourLetterWord.STMK.text())
                 ? Long.BYTES
                 : 0;
     }
@@ -68,7 +69,7 @@ public final class FourLetterWords {
     }
 
     private String text(FourLetterWord word, long argument) {
-        if (!config.words().allows(word.text())) {
+        if (!config.get().words().allows(word.text())) {
             return word.text() + " is not executed because it is not in the whitelist.\n";
         }
         if (!status.isServing() && !word.worksWhenNotServing()) {
@@ -77,7 +78,7 @@ public final class FourLetterWords {
         return switch (word) {
             case RUOK -> "imok";
             case ISRO -> isro();
-            case CONF -> ServerReport.conf(status, config);
+            case CONF -> ServerReport.conf(status, config.get());
             case CONS -> ConnectionReport.cons(status);
             case CRST -> resetConnections();
             case SRST -> resetServer();

@@ -61,7 +61,12 @@ class LoginsTest {
                         clock,
                         new LocalConnection.Client(host, secure, List.of()),
                         Optional.empty());
-        return new LoginApi(ServerConfig.standalone(Path.of("data"), 0), true, logins, 1, _ -> true)
+        return new LoginApi(
+                        () -> ServerConfig.standalone(Path.of("data"), 0),
+                        () -> true,
+                        logins,
+                        1,
+                        _ -> true)
                 .describe(user)
                 .toString();
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import zabra.peer.ConnectionThrottle;
 import zabra.peer.limits.AdmissionLimits;
 import zabra.server.monitoring.CapacityWarning;
@@ -52,8 +53,8 @@ final class FakeServerStatus implements ServerStatus {
     }
 
     @Override
-    public void change(RuntimeLimits limits) {
-        this.limits = limits;
+    public void change(String key, Number value, UnaryOperator<RuntimeLimits> change) {
+        limits = change.apply(limits);
     }
 
     @Override

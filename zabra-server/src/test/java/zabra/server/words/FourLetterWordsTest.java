@@ -71,7 +71,7 @@ class FourLetterWordsTest {
             ServerConfig.standalone(Path.of("/var/zookeeper"), 21891)
                     .withSessions(SessionConfig.ofTick(2000))
                     .withWords(new WordsConfig(Set.of("*")));
-    private final FourLetterWords words = new FourLetterWords(status, config);
+    private final FourLetterWords words = new FourLetterWords(status, () -> config);
     private final TimeZone zone = TimeZone.getDefault();
 
     @BeforeEach
@@ -343,7 +343,7 @@ class FourLetterWordsTest {
     void aWordThatIsNotListedIsRefused() {
         FourLetterWords guarded =
                 new FourLetterWords(
-                        status, config.withWords(new WordsConfig(Set.of("ruok", "mntr"))));
+                        status, () -> config.withWords(new WordsConfig(Set.of("ruok", "mntr"))));
         assertThat(ask(guarded, "dump"))
                 .isEqualTo("dump is not executed because it is not in the whitelist.\n");
         assertThat(ask(guarded, "ruok")).isEqualTo("imok");

@@ -73,7 +73,7 @@ class MemberWordsTest {
                         .withEnsemble(Optional.of(ensemble));
         int code = ByteBuffer.wrap(word.getBytes(StandardCharsets.US_ASCII)).getInt();
         return new String(
-                new FourLetterWords(status, config).answer(code, 0), StandardCharsets.UTF_8);
+                new FourLetterWords(status, () -> config).answer(code, 0), StandardCharsets.UTF_8);
     }
 
     @Test

@@ -16,7 +16,7 @@ public final class DigestAuthProvider implements AuthProvider {
     public static final String SCHEME = "digest";
 
     private final String algorithm;
-    private final String superDigest;
+    private volatile String superDigest;
 
     /** SHA1 and no super user. */
     public DigestAuthProvider() {
@@ -32,6 +32,11 @@ public final class DigestAuthProvider implements AuthProvider {
         this.algorithm = algorithm;
         this.superDigest = superDigest;
         hasher(algorithm);
+    }
+
+    /** Applies to later logins. Any thread. */
+    public void setSuperDigest(String digest) {
+        superDigest = digest;
     }
 
     @Override

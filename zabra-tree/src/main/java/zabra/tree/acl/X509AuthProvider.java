@@ -15,7 +15,7 @@ import zabra.protocol.Id;
 public final class X509AuthProvider implements AuthProvider {
     public static final String SCHEME = "x509";
 
-    private final String superUser;
+    private volatile String superUser;
 
     /** Null if alternative names do not count. */
     private final Pattern alternativeNames;
@@ -37,7 +37,7 @@ public final class X509AuthProvider implements AuthProvider {
     /** All identities that the certificate proves, also those of the scheme {@code san}. */
     public List<Id> identities(ClientCertificate certificate) {
         List<Id> identities = new ArrayList<>();
-        if (!superUser.isEmpty() && certificate.subject().equals(superUser)) {
+        if (!certificate.subject().isEmpty() && certificate.subject().equals(superUser)) {
             identities.add(Acls.SUPER);
         }
         identities.add(new Id(SCHEME, certificate.subject()));
@@ -81,5 +81,10 @@ public final class X509AuthProvider implements AuthProvider {
     @Override
     public boolean isAuthenticating() {
         return true;
+    }
+
+    /** Applies to later connections. Any thread. */
+    public void setSuperUser(String subject) {
+        superUser = subject;
     }
 }

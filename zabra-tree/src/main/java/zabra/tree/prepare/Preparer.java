@@ -313,4 +313,9 @@ public final class Preparer {
     int pendingZnodes() {
         return tree.size();
     }
+
+    /** Replaces {@link PrepareOptions#txnBytesMax} for later transactions. */
+    public void setTxnBytesMax(int bytes) {
+        sizes.setBytesMax(bytes);
+    }
 }

@@ -19,10 +19,14 @@ final class TxnSize {
     private static final int FIXED_FIELDS_BYTES = 32;
     private static final int UTF8_BYTES_MAX = 3;
 
-    private final int bytesMax;
+    private int bytesMax;
 
     TxnSize(int bytesMax) {
         this.bytesMax = bytesMax;
+    }
+
+    void setBytesMax(int bytes) {
+        bytesMax = bytes;
     }
 
     /** How many bytes a record may have. */

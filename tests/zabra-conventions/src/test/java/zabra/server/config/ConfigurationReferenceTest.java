@@ -9,6 +9,8 @@ import static zabra.conventions.ReferencePage.runs;
 import static zabra.conventions.ReferencePage.table;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import zabra.conventions.ReferencePage;
+import zabra.conventions.Repository;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Trait;
 
@@ -29,12 +32,18 @@ final class ConfigurationReferenceTest {
     @Test
     void explainsEachAppliedKey() throws IOException {
         for (KeyGroup group : KeyCatalog.GROUPS) {
-            StringBuilder text = new StringBuilder(table("key", "default", "meaning"));
-            for (List<Applied<?>> keys : runs(group.all(), Applied::meaning)) {
+            StringBuilder text = new StringBuilder(table("key", "default", "live", "meaning"));
+            for (List<Applied<?>> keys :
+                    runs(group.all(), key -> key.meaning() + key.has(Trait.LIVE))) {
                 Applied<?> first = keys.getFirst();
                 assertThat(first.meaning()).as(first.names().key()).isNotBlank();
                 List<String> names = keys.stream().map(key -> key.names().key()).toList();
-                text.append(row(code(names), defaultOf(first), first.meaning()));
+                text.append(
+                        row(
+                                code(names),
+                                defaultOf(first),
+                                first.has(Trait.LIVE) ? "yes" : "no",
+                                first.meaning()));
             }
             page.expectSection("keys of " + group.heading, text.toString());
         }
@@ -98,5 +107,30 @@ final class ConfigurationReferenceTest {
                         text.append(row("`" + key.names().key() + "`", prose(key.harmless()))));
 
         page.expectSection("refused", text.toString());
+    }
+
+    @Test
+    void theChartKnowsTheLiveKeys() throws IOException {
+        Path file =
+                Repository.ofWorkingDirectory()
+                        .root()
+                        .resolve("deploy/chart/zabra/files/live-keys.txt");
+        String names =
+                Files.readAllLines(file).stream()
+                        .filter(line -> !line.startsWith("#"))
+                        .map(line -> line.substring(0, line.indexOf('=')))
+                        .collect(Collectors.joining("|"));
+        List<Applied<?>> steps =
+                List.of(
+                        TlsKeys.BOTH,
+                        TlsKeys.SERVERS,
+                        TlsKeys.SERVERS_BOTH,
+                        QuorumSaslKeys.PROVES,
+                        QuorumSaslKeys.DEMANDS);
+        for (Applied<?> key : KeyCatalog.applied()) {
+            assertThat(key.names().key().matches(names))
+                    .as(key.names().key())
+                    .isEqualTo(key.has(Trait.LIVE) && !steps.contains(key));
+        }
     }
 }

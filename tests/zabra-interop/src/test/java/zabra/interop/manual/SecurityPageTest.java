@@ -58,7 +58,7 @@ final class SecurityPageTest {
                         .results()
                         .map((MatchResult found) -> found.group(1))
                         .toList();
-        assertThat(commands).hasSizeGreaterThan(10);
+        assertThat(commands).hasSizeGreaterThan(8);
         String port = Integer.toString(OwnPorts.next());
         String script =
                 (INSTALLED + String.join("", commands))
@@ -72,7 +72,7 @@ final class SecurityPageTest {
                                 "create /hello world --server localhost:" + port + " --tls")
                         .replace("JAVA", Shell.java(Map.of()));
         assertThat(run(script))
-                .contains("certificate CN=zk1, valid until ")
+                .contains("certificate CN=server, valid until ")
                 .contains("The configuration is good")
                 .contains("\nworld\n")
                 .contains("Mode: standalone")

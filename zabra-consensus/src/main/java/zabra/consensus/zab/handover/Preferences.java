@@ -19,7 +19,8 @@ public final class Preferences {
     private record Turns(int count, long lastMillis) {}
 
     private final Server server;
-    private final LeaderPreference own;
+    private LeaderPreference own;
+    private boolean changed;
     private final Map<Long, Turns> turns = new TreeMap<>();
 
     public Preferences(Server server, LeaderPreference own) {
@@ -27,8 +28,21 @@ public final class Preferences {
         this.own = own;
     }
 
-    LeaderPreference own() {
+    public LeaderPreference own() {
         return own;
+    }
+
+    /** Returns false if this server has that preference already. */
+    public boolean change(LeaderPreference next) {
+        boolean differs = next != own;
+        own = next;
+        changed |= differs;
+        return differs;
+    }
+
+    /** Whether the preference has changed since the start. */
+    public boolean hasChanged() {
+        return changed;
     }
 
     /** A leader has handed over to that server because of its preference. */

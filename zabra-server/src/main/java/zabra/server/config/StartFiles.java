@@ -1,4 +1,4 @@
-package zabra.server.forecast;
+package zabra.server.config;
 
 import java.io.File;
 import java.io.IOException;
@@ -17,10 +17,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import zabra.network.sasl.QuorumSaslOptions;
 import zabra.network.sasl.SaslOptions;
-import zabra.server.config.ServerConfig;
 
-/** The files beside its configuration that a server reads only at its start. */
-final class StartFiles {
+/** The files beside its configuration that a server reads at its start. */
+public final class StartFiles {
 
     private static final int BYTES_MAX = 1 << 20;
 
@@ -36,13 +35,13 @@ final class StartFiles {
     private StartFiles() {}
 
     /** The checksums of the environment files. */
-    static Map<Path, String> environment(Optional<Path> config) {
+    public static Map<Path, String> environment(Optional<Path> config) {
         return checksums(
                 config.stream().flatMap(file -> ENVIRONMENT.stream().map(file::resolveSibling)));
     }
 
     /** The checksums of the JAAS files and of their users, and perhaps of their keytabs. */
-    static Map<Path, String> logins(ServerConfig config, boolean withKeytabs) {
+    public static Map<Path, String> logins(ServerConfig config, boolean withKeytabs) {
         return checksums(
                 Stream.of(
                                 config.auth().sasl().map(SaslOptions::jaasFile),
@@ -53,6 +52,13 @@ final class StartFiles {
                         .distinct()
                         .flatMap(file ->
                                 Stream.concat(Stream.of(file), namedIn(file, withKeytabs))));
+    }
+
+    /** The checksums of the files that a reload applies. */
+    public static Map<Path, String> reloaded(ServerConfig config) {
+        Map<Path, String> sums = logins(config, false);
+        sums.putAll(checksums(config.monitor().source().flatMap(ConfigSource::file).stream()));
+        return sums;
     }
 
     private static Stream<Path> namedIn(Path jaas, boolean withKeytabs) {
@@ -75,7 +81,7 @@ final class StartFiles {
     }
 
     /** The Java runtime and the jars of this process. */
-    static List<Path> program() {
+    public static List<Path> program() {
         return Stream.concat(
                         Stream.of(System.getProperty("java.home") + "/bin/java"),
                         Stream.of(
@@ -87,7 +93,7 @@ final class StartFiles {
                 .toList();
     }
 
-    static List<Path> changed(Map<Path, String> before, Map<Path, String> now) {
+    public static List<Path> changed(Map<Path, String> before, Map<Path, String> now) {
         return now.keySet().stream()
                 .filter(file -> !Objects.equals(now.get(file), before.get(file)))
                 .toList();

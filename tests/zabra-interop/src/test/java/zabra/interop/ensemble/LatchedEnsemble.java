@@ -1,0 +1,104 @@
+package zabra.interop.ensemble;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.interop.server.ServerKind;
+import zabra.interop.server.ServerOptions;
+
+/** Three servers, each with a Curator client that writes and competes for one latch. */
+@SuppressWarnings("try") // ZooKeeper.close throws InterruptedException.
+abstract class LatchedEnsemble {
+    static final long PAUSE_NANOS = 20_000_000;
+    private static final int WRITES_BETWEEN = 300;
+
+    @TempDir Path directory;
+    final Map<Member, LatchedWriter> clients = new LinkedHashMap<>();
+
+    Ensemble start() {
+        ServerOptions options =
+                ServerOptions.defaults()
+                        .with("tickTime", "2000")
+                        .with("initLimit", "10")
+                        .with("syncLimit", "5")
+                        .with("minSessionTimeout", "4000");
+        return Ensemble.startDirect(directory, Ensemble.all(ServerKind.ZABRA, 3), options);
+    }
+
+    void connectClients(Ensemble ensemble) throws Exception {
+        try (ZooKeeper reader = reader(ensemble)) {
+            reader.create(
+                    LatchedWriter.PARENT, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        for (Member member : ensemble.members()) {
+            clients.put(member, new LatchedWriter(member));
+        }
+    }
+
+    private static ZooKeeper reader(Ensemble ensemble) throws IOException {
+        ZKClientConfig config = new ZKClientConfig();
+        config.setProperty("jute.maxbuffer", Integer.toString(64 << 20));
+        return new ZooKeeper("127.0.0.1:" + ensemble.leader().port(), 30_000, _ -> {}, config);
+    }
+
+    /** If the failed server's client held the latch, this waits until its session has expired. */
+    void awaitWritesAndLatch(Collection<LatchedWriter> some) throws Exception {
+        Map<LatchedWriter, Integer> goals = new HashMap<>();
+        some.forEach(client -> goals.put(client, client.acknowledged().size() + WRITES_BETWEEN));
+        long deadline = System.nanoTime() + Ensemble.PATIENCE.toNanos();
+        while (some.stream().anyMatch(client -> client.acknowledged().size() < goals.get(client))
+                || some.stream().noneMatch(LatchedWriter::holdsLatch)) {
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("no writes, or nobody holds the latch");
+            }
+            work();
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    void work() throws Exception {
+        assertThat(clients.values()).filteredOn(LatchedWriter::holdsLatch).hasSizeLessThan(2);
+        for (LatchedWriter client : clients.values()) {
+            client.write();
+        }
+    }
+
+    /**
+     * Each acknowledged create exists, and the creates of a client were applied once and in order.
+     */
+    int checkWrites(Ensemble ensemble) throws Exception {
+        Set<String> missing = new HashSet<>();
+        clients.values().forEach(client -> missing.addAll(client.acknowledged()));
+        int acknowledged = missing.size();
+        try (ZooKeeper reader = reader(ensemble)) {
+            List<String> names = new ArrayList<>(reader.getChildren(LatchedWriter.PARENT, false));
+            names.sort(Comparator.comparingLong(LatchedWriter::sequence));
+            Map<String, Integer> last = new HashMap<>();
+            for (String name : names) {
+                String[] parts = name.split("-", -1);
+                int count = Integer.parseInt(parts[1]);
+                assertThat(count).as(name).isGreaterThan(last.getOrDefault(parts[0], 0));
+                last.put(parts[0], count);
+                missing.remove(name);
+            }
+        }
+        assertThat(missing).isEmpty();
+        return acknowledged;
+    }
+}

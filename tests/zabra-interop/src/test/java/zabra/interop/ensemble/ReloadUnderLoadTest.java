@@ -1,0 +1,124 @@
+package zabra.interop.ensemble;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import zabra.server.reports.Reload;
+import zabra.tools.connect.AdminClient;
+import zabra.tools.connect.Endpoints;
+import zabra.tools.connect.LocalTarget;
+import zabra.tools.connect.Purpose;
+import zabra.tools.data.DataLocation;
+import zabra.tools.reload.ReloadRun;
+
+/** Reloads good, wrong and half-written files under Curator's latches. */
+@Tag("alone")
+final class ReloadUnderLoadTest extends LatchedEnsemble {
+    private static final int RELOADS = Integer.getInteger("interop.reloads", 200);
+
+    private final long seed = Long.getLong("interop.seed", 1);
+    private final Random random = new Random(seed);
+    private int refused;
+
+    @Test
+    void noClientIsDisconnectedAndNothingGrows() throws Exception {
+        try (Ensemble ensemble = start()) {
+            connectClients(ensemble);
+            for (LatchedWriter client : clients.values()) {
+                client.watch();
+            }
+            awaitWritesAndLatch(clients.values());
+            List<LatchedWriter> holder = holders();
+            for (int i = 0; i < RELOADS; i++) {
+                work();
+                reload(ensemble.member(1 + i % 3));
+                assertThat(holders()).as("seed %s", seed).isEqualTo(holder);
+            }
+            awaitWritesAndLatch(clients.values());
+            System.out.printf(
+                    "%d reloads, %d refused, %d writes%n", RELOADS, refused, checkWrites(ensemble));
+            assertThat(refused).isBetween(RELOADS / 4, RELOADS * 3 / 4);
+            assertThat(clients.values())
+                    .allMatch(client -> client.disconnects() == 0)
+                    .flatMap(LatchedWriter::problems)
+                    .isEmpty();
+            assertThat(settingsInHeap(ensemble.member(1)))
+                    .isNotEmpty()
+                    .allMatch(count -> count < 10);
+        } finally {
+            clients.values().forEach(LatchedWriter::close);
+        }
+    }
+
+    private List<LatchedWriter> holders() {
+        return clients.values().stream().filter(LatchedWriter::holdsLatch).toList();
+    }
+
+    private void reload(Member member) throws Exception {
+        Path file = member.directory().resolve("zoo.cfg");
+        String original = Files.readString(file);
+        String text =
+                original
+                        + "maxCnxns=%s\nglobalOutstandingLimit=%s\nlargeRequestThreshold=%s\nsnapCount=%s\njute.maxbuffer=%s\nautopurge.purgeInterval=%s\nmember.zone=z%s\n"
+                                .formatted(
+                                        random.nextInt(900, 999),
+                                        random.nextInt(1, 50),
+                                        random.nextInt(100),
+                                        random.nextInt(900, 999),
+                                        random.nextInt(1 << 20, 2 << 20),
+                                        random.nextInt(3),
+                                        random.nextInt(3));
+        int kind = random.nextInt(4);
+        Files.writeString(
+                file,
+                switch (kind) {
+                    case 0 -> text + "snapCount=many\n";
+                    case 1 -> text.substring(0, random.nextInt(text.length()));
+                    default -> text;
+                });
+        LocalTarget target = LocalTarget.of(new DataLocation(member.data(), null));
+        try (AdminClient client =
+                new AdminClient(
+                        new Endpoints(
+                                List.of(),
+                                Optional.empty(),
+                                target.connector(),
+                                Optional.of(target),
+                                false),
+                        Purpose.OPERATIONS)) {
+            ReloadRun run = new ReloadRun(client, false);
+            run.check();
+            Reload result = run.reload(kind != 1, _ -> {}).getFirst();
+            assertThat(kind == 1 || ReloadRun.isDone(result) == (kind > 1))
+                    .as("seed %s: %s", seed, result)
+                    .isTrue();
+            refused += result.succeeded() ? 0 : 1;
+        }
+        Files.writeString(file, original);
+    }
+
+    /** How many objects of each class that a reload creates are still reachable. */
+    private static List<Integer> settingsInHeap(Member member) throws IOException {
+        Process jcmd =
+                new ProcessBuilder(
+                                System.getProperty("java.home") + "/bin/jcmd",
+                                Long.toString(member.pid()),
+                                "GC.class_histogram")
+                        .start();
+        return new String(jcmd.getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .filter(line ->
+                        line.matches(
+                                ".*zabra\\..*\\.(ServerConfig|ConfigSource|Settings|Reload|RequestLimits|NettyDialer)"))
+                .map(line -> Integer.valueOf(line.strip().split(" +", -1)[1]))
+                .toList();
+    }
+}

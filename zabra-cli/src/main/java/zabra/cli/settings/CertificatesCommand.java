@@ -1,0 +1,144 @@
+package zabra.cli.settings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import zabra.cli.terminal.Durations;
+import zabra.cli.terminal.Subcommand;
+import zabra.consensus.quorum.Member;
+import zabra.json.JsonObject;
+import zabra.json.JsonRecords;
+import zabra.server.config.ConfigException;
+import zabra.server.config.ConfigReader;
+import zabra.tools.certificates.CertificateDirectory;
+import zabra.tools.certificates.CertificateDirectory.Entry;
+import zabra.tools.certificates.Holder;
+
+/** {@code zabra certificates}. */
+@Command(
+        name = "certificates",
+        description = {
+            "Makes an authority, and certificates for servers and clients.",
+            "",
+            "Each server.N line gets a directory with tls.crt, tls.key and ca.crt. A later run"
+                    + " keeps the authority and all keys, and adds what is missing. See"
+                    + " docs/security.md."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  zabra certificates zoo.cfg certs --client admin --client kafka",
+            "  zabra certificates zoo.cfg certs --alias 4=zk4.example.com",
+            "  zabra certificates zoo.cfg certs --renew"
+        })
+public final class CertificatesCommand extends Subcommand {
+    @Parameters(
+            index = "0",
+            paramLabel = "zoo.cfg",
+            description = "The configuration of any member, or a copy.")
+    private Path config;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "DIRECTORY",
+            description = "Where the authority and the certificates are kept.")
+    private Path directory;
+
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description = "Make a certificate for this client. Its identity is x509:CN=NAME.")
+    private List<String> clients = new ArrayList<>();
+
+    @Option(
+            names = "--alias",
+            paramLabel = "[N=]HOST",
+            description =
+                    "Another name or address of all servers, such as a load balancer's, or of"
+                            + " server N.")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(
+            names = "--valid",
+            paramLabel = "TIME",
+            defaultValue = "365d",
+            converter = Durations.Days.class,
+            description = "How long a new certificate is valid (365d).")
+    private Duration validity = Duration.ZERO;
+
+    @Option(
+            names = "--renew",
+            description = "Renew all certificates in the directory. Their keys stay.")
+    private boolean renew;
+
+    @Override
+    protected int run() throws IOException {
+        if (!validity.isPositive()) {
+            throw report.usage("--valid must be more than 0");
+        }
+        Map<String, Holder> holders = new LinkedHashMap<>();
+        Holder.servers(members(), hosts).forEach(server -> holders.put(server.name(), server));
+        for (String name : clients) {
+            holders.put(name, Holder.client(name));
+        }
+        if (renew && !Files.exists(directory.resolve("ca.crt"))) {
+            throw new IOException(directory + " has no authority, so there is nothing to renew");
+        }
+        CertificateDirectory files = new CertificateDirectory(directory, Instant.now());
+        files.holders().forEach(holder -> holders.putIfAbsent(holder.name(), holder));
+        List<Entry> entries = new ArrayList<>();
+        for (Holder holder : holders.values()) {
+            entries.add(files.issue(holder, validity, renew));
+        }
+        report.result(
+                () ->
+                        new JsonObject()
+                                .put("authority", JsonRecords.write(files.authority()))
+                                .put("certificates", entries.stream().map(JsonRecords::write)),
+                () -> text(files.authority(), entries));
+        return 0;
+    }
+
+    private List<Member> members() throws IOException {
+        try {
+            return ConfigReader.ofThisProcess().readMembers(config);
+        } catch (ConfigException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private String text(Entry authority, List<Entry> entries) {
+        List<String> lines = new ArrayList<>(List.of(line(authority, "the authority")));
+        entries.forEach(each ->
+                lines.add(
+                        line(
+                                each,
+                                each.hosts().isEmpty()
+                                        ? "x509:" + each.subject()
+                                        : String.join(", ", each.hosts()))));
+        lines.add(
+                "Give each server and each client only its own directory. Keep "
+                        + directory.resolve("ca.key")
+                        + " away from the servers.");
+        return String.join("\n", lines);
+    }
+
+    private static String line(Entry entry, String holder) {
+        return "%-7s  %s: %s, until %s"
+                .formatted(
+                        entry.state(),
+                        entry.directory(),
+                        holder,
+                        Instant.ofEpochMilli(entry.endTime()).atZone(ZoneOffset.UTC).toLocalDate());
+    }
+}

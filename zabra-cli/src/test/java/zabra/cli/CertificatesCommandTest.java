@@ -1,0 +1,84 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class CertificatesCommandTest {
+    @TempDir Path home;
+
+    private Run run(String lines, String... options) throws IOException {
+        return Run.of(
+                Stream.concat(
+                                Stream.of(
+                                        "certificates",
+                                        Files.writeString(home.resolve("zoo.cfg"), lines)
+                                                .toString(),
+                                        home + "/certs"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private X509Certificate read(String file) throws Exception {
+        try (InputStream in = Files.newInputStream(home.resolve("certs/" + file))) {
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(in);
+        }
+    }
+
+    @Test
+    void aRenewalKeepsTheKeysAndTheNames() throws Exception {
+        String lines = "server.1=zk1:2888:3888;10.0.0.1:2181\nserver.2=[fd00::2]:2888:3888;2181\n";
+        assertThat(run(lines, "--client=alice", "--alias=zk.example.com", "--valid=2d").code())
+                .isZero();
+        X509Certificate first = read("server-1/tls.crt");
+        assertThat(run(lines).out()).doesNotContain("created", "renewed");
+        assertThat(run(lines, "--renew").out()).containsPattern("renewed .*alice: x509:CN=alice");
+        X509Certificate second = read("server-1/tls.crt");
+        second.verify(read("ca.crt").getPublicKey());
+        assertThat(second.getPublicKey()).isEqualTo(first.getPublicKey());
+        assertThat(second.getNotAfter()).isAfter(first.getNotAfter());
+        assertThat(second.getSubjectAlternativeNames())
+                .map(name -> name.get(1).toString())
+                .containsExactlyInAnyOrder(
+                        "zk1", "10.0.0.1", "zk.example.com", "localhost", "127.0.0.1");
+        for (String secret : List.of("ca.key", "server-1/tls.key", "alice/client.pem")) {
+            assertThat(
+                            PosixFilePermissions.toString(
+                                    Files.getPosixFilePermissions(home.resolve("certs/" + secret))))
+                    .isEqualTo("rw-------");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zk1, --client=../x, cannot be a client",
+        "zk1, --client=server-1, cannot be a client",
+        "zk1, --alias=zk:2181, is no host name",
+        "zk1, --renew, nothing to renew",
+        "0.0.0.0, --client=a, --alias 1=HOST"
+    })
+    void wrongInputWritesNothing(String host, String option, String error) throws IOException {
+        assertThat(run("server.1=" + host + ":2888:3888", option).err()).contains(error);
+        assertThat(home.resolve("certs")).doesNotExist();
+    }
+
+    @Test
+    void anAuthorityWithoutItsKeyIsNotReplaced() throws IOException {
+        assertThat(run("").code()).isZero();
+        Files.delete(home.resolve("certs/ca.key"));
+        assertThat(run("").err()).contains("only one of ca.crt and ca.key");
+    }
+}

@@ -1,0 +1,253 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.cli.ReloadSite.BOTH;
+import static zabra.cli.ReloadSite.DEMANDS;
+import static zabra.cli.ReloadSite.JAAS;
+import static zabra.cli.ReloadSite.PROVES;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.management.Attribute;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.client.SessionState;
+import zabra.client.ZabraClient;
+import zabra.protocol.ErrorCode;
+import zabra.server.ServerEnvironment;
+
+@Tag("slow")
+final class ReloadCommandTest {
+    @TempDir Path home;
+    private ReloadSite site;
+
+    private void start(int servers, String lines) throws Exception {
+        site = new ReloadSite(home, servers);
+        site.start("4lw.commands.whitelist=conf " + lines);
+    }
+
+    @AfterEach
+    void stop() {
+        site.close();
+    }
+
+    private static void assertExit(int code, Run run, String... texts) {
+        assertThat(run.code()).as(run.toString()).isEqualTo(code);
+        for (String text : texts) {
+            assertThat(run.out() + run.err()).contains(text);
+        }
+    }
+
+    private String conf(int sid) throws IOException {
+        return site.servers.ask(sid, "conf");
+    }
+
+    @Test
+    void eachChangedKeyIsAppliedWaitsOrIsOverridden() throws Exception {
+        site = new ReloadSite(home, 1);
+        site.servers.flags.put("jute.maxbuffer", "5000");
+        site.start("4lw.commands.whitelist=conf");
+        assertExit(
+                0,
+                site.reload("maxClientCnxns=7 tickTime=100 jute.maxbuffer=9000", "--dry-run"),
+                "to apply    maxClientCnxns");
+        assertThat(conf(1)).contains("maxClientCnxns=60");
+        assertExit(
+                0,
+                site.reload(""),
+                "applied     maxClientCnxns: not set -> 7",
+                "waiting     tickTime",
+                "overridden  jute.maxbuffer: not set -> 9000 (-Djute.maxbuffer sets 5000)");
+        assertThat(conf(1)).contains("maxClientCnxns=7", "tickTime=3000", "minSessionTimeout=6000");
+        assertExit(
+                0,
+                site.reload("", "--json"),
+                "\"changes\":[{\"key\":\"tickTime\",\"state\":\"waiting\"");
+        assertThat(site.servers.runLocally("status").out())
+                .contains("A restart would change tickTime.")
+                .doesNotContain("maxClientCnxns");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "maxSessionTimeout=many",
+                "snapCount=1O",
+                "maxClientCnxs=5",
+                "minSessionTimeout=90000",
+                "enforce.auth.enabled=ture"
+            })
+    void aWrongLineChangesNothing(String line) throws Exception {
+        start(1, "an.old.key=1");
+        assertExit(1, site.reload("maxClientCnxns=7 " + line), "zoo.cfg:10", line.split("=", 2)[0]);
+        assertThat(conf(1)).contains("maxClientCnxns=60");
+        assertExit(0, site.reload(line.split("=", 2)[0]));
+    }
+
+    @Test
+    void aReloadTakesBackWhatJmxHasSet() throws Exception {
+        start(1, "");
+        MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+        ObjectName name =
+                new ObjectName(
+                        "org.apache.ZooKeeperService:name0=StandaloneServer_port"
+                                + site.servers.clientPort(1));
+        assertThat(ReloadSite.eventually(() -> beans.isRegistered(name))).isTrue();
+        beans.setAttribute(name, new Attribute("MaxClientCnxnsPerHost", 9));
+        beans.setAttribute(name, new Attribute("ConnectionDecreaseRatio", 0.5));
+        assertExit(
+                0,
+                site.reload("maxCnxns=8"),
+                "maxClientCnxns: 9 -> not set",
+                "decrease_ratio: 0.5");
+        assertThat(beans.getAttribute(name, "MaxClientCnxnsPerHost")).isEqualTo(60);
+        assertThat(beans.getAttribute(name, "MaxCnxns")).isEqualTo(8);
+    }
+
+    @Test
+    void usersFollowTheirFile() throws Exception {
+        start(1, JAAS + "superUser=alice");
+        try (ZabraClient alice = site.logIn("alice", "secret")) {
+            site.writeJaas("user_alice=secret user_bob=new", "", "");
+            assertExit(0, site.reload("superUser"), "applied     the logins in");
+            assertThat(
+                            ReloadSite.eventually(() ->
+                                    ReloadSite.outcome(() ->
+                                            alice.get("/zookeeper/zabra/limits").await())
+                                            == ErrorCode.NOAUTH))
+                    .isTrue();
+        }
+        Files.writeString(home.resolve("jaas.conf"), "");
+        assertExit(1, site.reload("", "--yes"), "no users any more");
+        site.logIn("bob", "new").close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "client.portUnification=false, client.portUnification=true, TLS",
+        "sessionRequireClientSASLAuth=true, sessionRequireClientSASLAuth, a login"
+    })
+    void shuttingClientsOutAndLettingThemInNeedsAConfirmation(
+            String strict, String open, String lack) throws Exception {
+        start(1, BOTH + JAAS);
+        try (ZabraClient client = site.servers.connect(1)) {
+            assertExit(1, site.reload(strict), "127.0.0.1 has 1 session without " + lack, "--yes");
+            client.get("/").await();
+            assertExit(0, site.reload("", "--yes"));
+            var _ = client.get("/");
+            assertThat(ReloadSite.eventually(() -> client.state() != SessionState.CONNECTED))
+                    .isTrue();
+            assertExit(1, site.reload(open), "to confirm");
+            assertExit(0, site.reload("", "--yes"));
+        }
+    }
+
+    @Test
+    void theModesOfTlsWaitForTheirCertificate() throws Exception {
+        start(1, BOTH);
+        assertExit(
+                0,
+                site.reload(
+                        "tls.certificate tls.key tls.authority client.portUnification"
+                                + " portUnification"),
+                "waiting     client.portUnification");
+        assertThat(site.write(1, 1)).isEqualTo(ErrorCode.OK);
+        assertExit(1, site.reload(BOTH + "tls.key=HOME/missing"), "would not start");
+    }
+
+    @Test
+    void aWatchedFileNeedsNoCommand() throws Exception {
+        start(1, "config.watch=true");
+        site.set("4lw.commands.whitelist=*");
+        assertThat(ReloadSite.eventually(() -> site.servers.ask(1, "ruok").equals("imok")))
+                .isTrue();
+    }
+
+    @Test
+    void allStopsAtTheFirstFailureAndNeedsNoQuorum() throws Exception {
+        start(3, "");
+        assertExit(
+                1,
+                site.reload("maxClientCnxns=7 2:snapCount=x", "--all"),
+                "stops at server 2",
+                "after it: server 3");
+        assertThat(conf(1)).contains("maxClientCnxns=7");
+        assertThat(conf(3)).contains("maxClientCnxns=60");
+        site.servers.stop(2);
+        site.servers.stop(3);
+        assertExit(0, site.reload("4lw.commands.whitelist=ruok"));
+        assertThat(site.servers.ask(1, "ruok")).isEqualTo("imok");
+    }
+
+    @Test
+    void aMemberThatIsLeftOutReceivesLongWrites() throws Exception {
+        start(3, "forceSnapshotSync=true");
+        assertThat(site.write(1, 2_000_000)).isEqualTo(ErrorCode.CONNECTIONLOSS);
+        assertExit(0, site.reload("1:jute.maxbuffer=4000000"));
+        assertThat(site.write(1, 2_000_000)).isEqualTo(ErrorCode.OK);
+        assertThat(site.write(1, 3_000_000)).isEqualTo(ErrorCode.MARSHALLINGERROR);
+        assertExit(
+                0,
+                site.reload(
+                        "1:jute.maxbuffer 2:jute.maxbuffer=4000000 3:jute.maxbuffer=4000000",
+                        "--all --yes"));
+        assertThat(site.write(2, 3_000_000)).isEqualTo(ErrorCode.OK);
+        site.servers.connect(1).close();
+        site.servers.stop(1);
+        assertThat(site.write(2, 3_000_001)).isEqualTo(ErrorCode.OK);
+        site.servers.start(1);
+        site.servers.stop(3);
+        assertExit(1, site.reload("jute.maxbuffer=5000000"), "Server 3 has not proved");
+        site.servers.start(ServerEnvironment.system().withMemory(32 << 20, 32 << 20), 3);
+        assertExit(1, site.reload(""), "Server 3 has memory only for");
+    }
+
+    @Test
+    void stepsInTheWrongOrderAreRefused() throws Exception {
+        String first = BOTH + "sslQuorum=false " + JAAS + "quorum.auth.enableSasl=true";
+        start(3, first + " 3:portUnification");
+        assertExit(1, site.reload("sslQuorum"), "cannot connect to server 3");
+        site.servers.stop(3);
+        site.set(first);
+        site.servers.start(3);
+        assertExit(1, site.reload("portUnification"), "needs portUnification=true");
+        assertExit(1, site.reload("sslQuorum"), "Server 2 still connects without TLS");
+        assertExit(
+                1,
+                site.reload("portUnification=true " + PROVES + DEMANDS),
+                "Server 2 does not log in yet");
+        assertExit(0, site.reload("quorum.auth.serverRequireSasl", "--all"));
+        assertExit(0, site.reload("portUnification " + DEMANDS, "--all"));
+        assertExit(1, site.reload(first, "--all --yes"), "cannot connect to server 2");
+        assertThat(site.write(1, 1)).isEqualTo(ErrorCode.OK);
+    }
+
+    @Test
+    void thePasswordBetweenServersChangesThroughASecondUser() throws Exception {
+        start(3, JAAS + "quorum.auth.enableSasl=true " + PROVES + DEMANDS);
+        assertExit(1, reloadLogins("user_zk=two", "username=zk password=two"), "cannot connect");
+        assertExit(0, reloadLogins("user_zk=one user_next=two", "username=zk password=one"));
+        assertExit(
+                1,
+                reloadLogins("user_next=two", "username=next password=two"),
+                "still uses a login");
+        assertExit(0, reloadLogins("user_zk=one user_next=two", "username=next password=two"));
+        assertExit(0, reloadLogins("user_next=two", "username=next password=two"));
+        site.servers.stop(3);
+        site.servers.start(3);
+    }
+
+    private Run reloadLogins(String members, String own) throws IOException {
+        site.writeJaas("user_alice=secret", members, own);
+        return site.reload("", "--all");
+    }
+}

@@ -1,0 +1,213 @@
+package zabra.server.config;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import zabra.network.quorum.QuorumTlsOptions;
+import zabra.server.config.ConfigKey.Applied;
+
+/**
+ * Compares a running configuration with a later reading, and merges the live keys. It reads no
+ * file.
+ */
+public final class ConfigChange {
+    private static final List<Applied<?>> TLS_MODES =
+            List.of(TlsKeys.BOTH, TlsKeys.SERVERS, TlsKeys.SERVERS_BOTH);
+
+    /**
+     * Live keys that may be meant for the new value of a fixed key. They wait while such a key
+     * waits.
+     */
+    private record Dependency(List<Applied<?>> keys, String fixedKeys) {}
+
+    private static final List<Dependency> DEPENDENCIES =
+            List.of(
+                    new Dependency(
+                            TLS_MODES,
+                            "tls\\.(certificate|key|authority)|ssl\\..*|(c|secureC)lientPort"),
+                    new Dependency(
+                            List.of(
+                                    SaslKeys.REQUIRED,
+                                    AccessKeys.ENFORCE_AUTH,
+                                    AccessKeys.ENFORCE_SCHEMES),
+                            "authProvider|java\\.security.*|sasl.*|Digest.*|tls\\.certificate|secureClientPort"),
+                    new Dependency(
+                            List.of(SaslKeys.SUPER_USER, SaslKeys.SUPER_PASSWORD),
+                            "java\\.security.*"),
+                    new Dependency(List.of(AccessKeys.SUPER_DIGEST), "Digest.*"),
+                    new Dependency(
+                            List.of(QuorumSaslKeys.PROVES, QuorumSaslKeys.DEMANDS),
+                            "quorum\\.auth.*|java\\.security.*"),
+                    new Dependency(
+                            List.of(
+                                    SessionKeys.SESSION_TIMEOUT_MIN,
+                                    SessionKeys.SESSION_TIMEOUT_MAX),
+                            "tickTime"));
+
+    private final ServerConfig running;
+    private final ServerConfig read;
+    private final ConfigSource before;
+    private final ConfigSource after;
+    private final Set<String> changed;
+
+    /** The live keys that keep their values, with the reasons. */
+    private final Map<ConfigKey, String> held = new HashMap<>();
+
+    /** Both configurations must have a source. */
+    public ConfigChange(ServerConfig running, LoadedConfig later) {
+        this.running = running;
+        read = later.config();
+        before = running.monitor().source().orElseThrow();
+        after = later.source().orElseThrow();
+        changed = before.changedKeys(after);
+        if (!tlsPorts(running).equals(tlsPorts(read))) {
+            TLS_MODES.forEach(key -> held.put(key, KeyChange.NEEDS_RESTART));
+        }
+        for (Dependency dependency : DEPENDENCIES) {
+            changed.stream()
+                    .filter(name ->
+                            !liveKeys().contains(name) && name.matches(dependency.fixedKeys))
+                    .findFirst()
+                    .ifPresent(name ->
+                            dependency.keys.forEach(key ->
+                                    held.put(
+                                            key,
+                                            KeyChange.NEEDS_RESTART + ", together with " + name)));
+        }
+    }
+
+    /** The names of the keys that a reload can apply. */
+    public static List<String> liveKeys() {
+        return KeyCatalog.applied().stream()
+                .filter(ConfigChange::isLive)
+                .map(key -> key.names().key())
+                .toList();
+    }
+
+    /** Only a start gives a port a certificate, or takes the certificate away. */
+    private static List<Boolean> tlsPorts(ServerConfig config) {
+        return List.of(config.tls().clientPort().takesTls(), serverTls(config).isPresent());
+    }
+
+    private static Optional<QuorumTlsOptions> serverTls(ServerConfig config) {
+        return config.ensemble().flatMap(own -> own.ports().tls());
+    }
+
+    private static boolean isLive(ConfigKey key) {
+        return key instanceof Applied<?> known && known.has(ConfigKey.Trait.LIVE);
+    }
+
+    private boolean isTaken(ConfigKey key) {
+        return isLive(key) && !held.containsKey(key);
+    }
+
+    /** The keys for which the later reading has another value. */
+    public List<KeyChange> changes() {
+        List<KeyChange> all = new ArrayList<>();
+        for (String name : changed) {
+            ConfigKey key = KeyCatalog.inFile(name);
+            all.add(
+                    new KeyChange(
+                            name,
+                            isTaken(key) ? KeyChange.APPLIED : KeyChange.WAITING,
+                            shown(before.given, key),
+                            shown(after.given, key),
+                            isTaken(key) ? "" : held.getOrDefault(key, KeyChange.NEEDS_RESTART)));
+        }
+        return all;
+    }
+
+    /** The lines that have changed since the last reload, and that another source overrides. */
+    public List<KeyChange> overridden() {
+        List<KeyChange> all = new ArrayList<>();
+        after.reading
+                .inFile()
+                .forEach((key, line) -> {
+                    RawSetting earlier = before.reading.inFile().get(key);
+                    RawSetting used = after.given.get(key);
+                    if (used != null
+                            && !used.value().equals(line.value())
+                            && (earlier == null || !earlier.value().equals(line.value()))) {
+                        all.add(
+                                new KeyChange(
+                                        line.name(),
+                                        KeyChange.OVERRIDDEN,
+                                        shown(before.reading.inFile(), key),
+                                        Optional.of(line.shown()),
+                                        used.origin() + " sets " + used.shown()));
+                    }
+                });
+        return all;
+    }
+
+    private static Optional<String> shown(Map<ConfigKey, RawSetting> values, ConfigKey key) {
+        return Optional.ofNullable(values.get(key)).map(RawSetting::shown);
+    }
+
+    /** The warnings that the server has not logged yet. */
+    public List<String> newWarnings() {
+        Set<String> known =
+                before.reading.warnings().stream()
+                        .map(ConfigChange::withoutPlaces)
+                        .collect(Collectors.toSet());
+        return after.reading.warnings().stream()
+                .filter(text -> !known.contains(withoutPlaces(text)))
+                .toList();
+    }
+
+    private static String withoutPlaces(String warning) {
+        return warning.replaceAll("\\S+:\\d+", "");
+    }
+
+    /**
+     * The running configuration with the new values of the live keys.
+     *
+     * @throws ConfigException for each new wrong line, even if a start would only warn of the line
+     */
+    public ServerConfig merge() throws ConfigException {
+        Settings settings = new Settings();
+        after.reading
+                .mistakes()
+                .forEach((line, text) -> {
+                    if (!before.reading.mistakes().containsKey(line)) {
+                        settings.problem(text);
+                    }
+                });
+        if (serverTls(running).filter(tls -> !tls.calls()).isPresent()
+                && serverTls(read).isEmpty()
+                && after.given.containsKey(TlsKeys.CERTIFICATE)
+                && after.given.containsKey(TlsKeys.SERVERS)) {
+            settings.problem(
+                    after.given.get(TlsKeys.SERVERS).place()
+                            + "=false needs portUnification=true. First remove sslQuorum=false on"
+                            + " every server and reload. Then remove portUnification");
+        }
+        before.given.forEach((key, value) -> {
+            if (!isTaken(key)) {
+                settings.put(key, value);
+            }
+        });
+        after.given.forEach((key, value) -> {
+            if (isTaken(key)) {
+                settings.put(key, value);
+            }
+        });
+        IndexedKeys families =
+                before.families.withSuperUsersOf(
+                        isTaken(SaslKeys.SUPER_USER) ? after.families : before.families, settings);
+        ServerConfig next = new ConfigAssembly(settings, families).reassemble(running);
+        if (!settings.problems().isEmpty()) {
+            throw new ConfigException(settings.problems());
+        }
+        return next.withMonitor(
+                next.monitor()
+                        .withSource(
+                                Optional.of(
+                                        new ConfigSource(
+                                                before, settings, families, after.reading))));
+    }
+}

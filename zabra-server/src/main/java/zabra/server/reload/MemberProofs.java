@@ -1,0 +1,167 @@
+package zabra.server.reload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import zabra.network.sasl.QuorumLogins;
+import zabra.peer.Peer;
+import zabra.server.ensemble.EnsembleMember;
+import zabra.server.monitoring.LearnerStatus;
+import zabra.server.monitoring.QuorumStatus;
+import zabra.server.operations.Operations;
+import zabra.server.reports.Reload;
+import zabra.server.start.PresentSettings;
+import zabra.server.start.StartInputs;
+import zabra.server.survey.Answer;
+import zabra.server.survey.ReportSource;
+import zabra.server.survey.Survey;
+
+/**
+ * Lets the other members prove, on new connections, that they can work with a change of this
+ * server. An open connection proves nothing, because it was made with earlier settings.
+ * Thread-safe.
+ */
+public final class MemberProofs {
+    private static final int PROBE_SECONDS = 4;
+    private static final int REJOIN_POLLS = 250;
+    private static final int POLL_MILLIS = 20;
+
+    private final PresentSettings present;
+    private final EnsembleMember member;
+    private final Peer peer;
+    private final QuorumStatus status;
+    private final ReportSource members;
+
+    /**
+     * Whether this server is about to connect in another way. No other server may rely on the
+     * present way.
+     */
+    private volatile boolean changing;
+
+    public MemberProofs(
+            PresentSettings present,
+            EnsembleMember member,
+            Peer peer,
+            QuorumStatus status,
+            ReportSource members) {
+        this.members = members;
+        this.present = present;
+        this.member = member;
+        this.peer = peer;
+        this.status = status;
+    }
+
+    /** Answers the member that wants to change. */
+    Reload.Proof proveTo(long sid) {
+        StartInputs now = present.inputs();
+        String problem = probe(sid, now);
+        if (changing || connectsDifferently(now, present.inputs())) {
+            problem = "it is in a reload itself";
+        }
+        return new Reload.Proof(
+                LinkModes.of(now.config()).usesTls(),
+                now.logins().servers().filter(QuorumLogins::proves).map(QuorumLogins::user),
+                problem,
+                receivedBytesMax(),
+                learners());
+    }
+
+    private long receivedBytesMax() {
+        return peer.budget().limits().linkBytesMax();
+    }
+
+    private List<Long> learners() {
+        return status.learners().stream().map(LearnerStatus::sid).toList();
+    }
+
+    private String probe(long sid, StartInputs settings) {
+        return member.probe(
+                        sid,
+                        settings.config().ensemble().orElseThrow().ports().tls(),
+                        settings.logins().servers())
+                .completeOnTimeout("no answer", PROBE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private static boolean connectsDifferently(StartInputs before, StartInputs after) {
+        return LinkModes.of(before.config()).usesTls() != LinkModes.of(after.config()).usesTls()
+                || after.logins()
+                        .servers()
+                        .filter(own -> !own.connectsAs(before.logins().servers().orElseThrow()))
+                        .isPresent();
+    }
+
+    /** What the members have not proved. Call {@link #end} when the change is made or given up. */
+    List<String> obstacles(StartInputs before, StartInputs after) {
+        long own = status.self().sid();
+        Set<Long> others = new TreeSet<>(status.membership().members().keySet());
+        others.remove(own);
+        List<String> found = new ArrayList<>();
+        changing = connectsDifferently(before, after);
+        if (changing) {
+            Survey.askEach(others, sid -> probe(sid, after))
+                    .forEach((sid, problem) -> {
+                        if (!problem.isEmpty()) {
+                            found.add(
+                                    "With the new settings, this server cannot connect to server "
+                                            + sid
+                                            + ": "
+                                            + problem
+                                            + ". That server must run Zabra 0.5.0 or later, and"
+                                            + " must have taken the step before.");
+                        }
+                    });
+        }
+        MemberNeeds needs = MemberNeeds.of(before, after, receivedBytesMax());
+        if (found.isEmpty() && needs.any()) {
+            Set<Long> outsiders = new TreeSet<>(learners());
+            for (Answer<Reload.Proof> answer :
+                    Survey.askAll(
+                            others, sid -> members.ask(sid, Operations.PROVE_LINK.with(own)))) {
+                needs.obstacle(answer).ifPresent(found::add);
+                answer.report().ifPresent(proof -> outsiders.addAll(proof.learners()));
+            }
+            outsiders.removeIf(sid -> sid == own || others.contains(sid));
+            // Stricter ports are meant to shut such a server out.
+            if (needs.receivedBytes() > 0) {
+                outsiders.forEach(sid ->
+                        found.add(
+                                "Server "
+                                        + sid
+                                        + " follows the leader, but is no member, so it cannot be"
+                                        + " asked. Add or stop that server."));
+            }
+        }
+        return found;
+    }
+
+    void end() {
+        changing = false;
+    }
+
+    /**
+     * Applies a change. If the change replaces the link to the leader, it waits until this server
+     * has rejoined.
+     *
+     * @return empty, or what has not happened in time
+     */
+    Optional<String> applyAndRejoin(StartInputs after) throws InterruptedException {
+        boolean renews =
+                LinkModes.of(after.config()).connectsOtherwiseThan(LinkModes.of(present.get()));
+        long joins = member.joinCount();
+        boolean follows = peer.view().serving() && !status.leads();
+        present.replace(after);
+        for (int poll = 0; renews && follows && member.joinCount() == joins; poll++) {
+            if (poll == REJOIN_POLLS) {
+                return Optional.of(
+                        "The server has applied the change, but has not rejoined its leader yet."
+                                + " See zabra status.");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+        return Optional.empty();
+    }
+}

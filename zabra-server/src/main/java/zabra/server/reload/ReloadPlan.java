@@ -1,0 +1,51 @@
+package zabra.server.reload;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import zabra.network.sasl.SaslServers;
+import zabra.server.config.ConfigChange;
+import zabra.server.config.ConfigException;
+import zabra.server.config.KeyChange;
+import zabra.server.config.LoadedConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.config.StartFiles;
+import zabra.server.forecast.NextStart;
+import zabra.server.ports.ServerLogins;
+import zabra.server.start.StartInputs;
+import zabra.tree.acl.SaslAuthProvider;
+
+/** What a server's files would change. To make a plan changes nothing, and asks no other member. */
+record ReloadPlan(StartInputs next, List<KeyChange> changes, List<String> warnings) {
+
+    /** Fails if a file is wrong, or if the server would not start with the files. */
+    static ReloadPlan read(StartInputs present, NextStart start)
+            throws IOException, ConfigException {
+        LoadedConfig loaded =
+                present.config()
+                        .monitor()
+                        .source()
+                        .filter(source -> source.isRepeatable() && source.file().isPresent())
+                        .orElseThrow(() ->
+                                new IOException(
+                                        "This server has not read its settings from a file. Restart"
+                                                + " the server to change them."))
+                        .readAgain();
+        ConfigChange change = new ConfigChange(present.config(), loaded);
+        ServerConfig next = change.merge();
+        List<KeyChange> changes =
+                new ArrayList<>(start.checkFiles(loaded.config(), change.changes()));
+        changes.addAll(change.overridden());
+        ServerLogins logins = present.logins().readAgain(present.config(), next);
+        StartFiles.changed(present.logins().files(), logins.files())
+                .forEach(file -> changes.add(KeyChange.applied("the logins in " + file)));
+        if (next.auth().enforceEnabled()
+                && next.auth().enforceSchemes().stream().allMatch(SaslAuthProvider.SCHEME::equals)
+                && logins.clients().filter(SaslServers::hasUsers).isEmpty()) {
+            throw new IOException(
+                    "The file requires a SASL login, but the server has no users, so no client"
+                            + " could connect.");
+        }
+        return new ReloadPlan(new StartInputs(next, logins), changes, change.newWarnings());
+    }
+}

@@ -1,0 +1,175 @@
+package zabra.server.reload;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.server.config.ConfigException;
+import zabra.server.config.ConfigSource;
+import zabra.server.config.ServerConfig;
+import zabra.server.forecast.Forecast;
+import zabra.server.operations.AdminException;
+import zabra.server.reports.Reload;
+import zabra.server.start.PresentSettings;
+import zabra.server.start.StartInputs;
+import zabra.storage.FailureText;
+import zabra.storage.StorageException;
+
+/**
+ * Reads the server's files again, and applies all live keys or none. Its methods block.
+ * Thread-safe.
+ */
+public final class Reloader {
+    private static final Logger LOG = LoggerFactory.getLogger(Reloader.class);
+    private static final int TURN_SECONDS = 3;
+
+    private final long sid;
+    private final PresentSettings present;
+    private final Forecast forecast;
+    private final Optional<MemberProofs> proofs;
+    private final ClientShutOut clients;
+    private final Function<ServerConfig, List<String>> heapWarnings;
+    private final Semaphore turn = new Semaphore(1, true);
+
+    /**
+     * @param proofs empty in a standalone server
+     */
+    public Reloader(
+            long sid,
+            PresentSettings present,
+            Forecast forecast,
+            Optional<MemberProofs> proofs,
+            ClientShutOut clients,
+            Function<ServerConfig, List<String>> heapWarnings) {
+        this.sid = sid;
+        this.present = present;
+        this.forecast = forecast;
+        this.proofs = proofs;
+        this.clients = clients;
+        this.heapWarnings = heapWarnings;
+    }
+
+    /** Says what {@link #reload} would do. */
+    public Reload check() throws AdminException {
+        return inTurn(Optional.empty());
+    }
+
+    /**
+     * @param confirmation that of {@link #check}, or the empty string
+     */
+    public Reload reload(String confirmation) throws AdminException {
+        return inTurn(Optional.of(confirmation));
+    }
+
+    /** Answers another member that wants to reload. */
+    public Reload.Proof proveTo(long member) throws AdminException {
+        return proofs.orElseThrow(() ->
+                        new AdminException(
+                                AdminException.Kind.INVALID, "it is a standalone server"))
+                .proveTo(member);
+    }
+
+    private Reload inTurn(Optional<String> confirmation) throws AdminException {
+        try {
+            if (!turn.tryAcquire(TURN_SECONDS, TimeUnit.SECONDS)) {
+                throw new AdminException(
+                        AdminException.Kind.FAILED, "another reload is running there");
+            }
+            try {
+                return run(confirmation);
+            } finally {
+                proofs.ifPresent(MemberProofs::end);
+                turn.release();
+            }
+        } catch (ConfigException e) {
+            return refusal(e.mistakes());
+        } catch (AdminException e) {
+            throw e;
+        } catch (IOException | StorageException e) {
+            return refusal(List.of(FailureText.of(e)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AdminException(AdminException.Kind.NO_ANSWER, "it was interrupted", e);
+        }
+    }
+
+    private Reload run(Optional<String> confirmation)
+            throws IOException, ConfigException, InterruptedException {
+        StartInputs before = present.inputs();
+        ReloadPlan plan = ReloadPlan.read(before, forecast.nextStart());
+        ServerConfig next = plan.next().config();
+        List<String> obstacles =
+                proofs.map(others -> others.obstacles(before, plan.next())).orElse(List.of());
+        if (!obstacles.isEmpty()) {
+            return refusal(obstacles);
+        }
+        List<String> risks = new ArrayList<>(LoweredProtections.between(before.config(), next));
+        // The clients are left out, because they move between the servers.
+        String expected =
+                UUID.nameUUIDFromBytes(List.of(plan.changes(), risks).toString().getBytes(UTF_8))
+                        .toString();
+        risks.addAll(clients.list(before.config(), next));
+        List<String> warnings = new ArrayList<>(heapWarnings.apply(next));
+        warnings.removeAll(heapWarnings.apply(before.config()));
+        warnings.addAll(plan.warnings());
+        Optional<String> unfinished = Optional.empty();
+        if (confirmation.isPresent()) {
+            if (!risks.isEmpty() && !confirmation.get().equals(expected)) {
+                String error =
+                        confirmation.get().isEmpty()
+                                ? "This change needs a confirmation. Run zabra reload in a"
+                                        + " terminal, or add --yes."
+                                : "The files have changed since the confirmation. Reload again.";
+                return new Reload(
+                        sid,
+                        file(),
+                        List.of(),
+                        warnings,
+                        List.of(error),
+                        risks,
+                        expected,
+                        unfinished);
+            }
+            plan.changes()
+                    .forEach(change -> LOG.info("Reload, {}: {}", change.state(), change.text()));
+            warnings.forEach(LOG::warn);
+            unfinished = apply(plan.next());
+        }
+        return new Reload(
+                sid, file(), plan.changes(), warnings, List.of(), risks, expected, unfinished);
+    }
+
+    private Optional<String> apply(StartInputs next) throws InterruptedException {
+        Optional<String> unfinished = Optional.empty();
+        if (proofs.isPresent()) {
+            unfinished = proofs.get().applyAndRejoin(next);
+        } else {
+            present.replace(next);
+        }
+        clients.disconnect();
+        forecast.reloaded();
+        return unfinished;
+    }
+
+    private Reload refusal(List<String> errors) {
+        return new Reload(
+                sid, file(), List.of(), List.of(), errors, List.of(), "", Optional.empty());
+    }
+
+    private String file() {
+        return present.get()
+                .monitor()
+                .source()
+                .flatMap(ConfigSource::file)
+                .map(path -> path.toAbsolutePath().toString())
+                .orElse("");
+    }
+}

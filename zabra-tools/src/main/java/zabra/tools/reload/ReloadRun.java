@@ -1,0 +1,89 @@
+package zabra.tools.reload;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import zabra.server.operations.AdminException;
+import zabra.server.operations.Call;
+import zabra.server.operations.Operations;
+import zabra.server.reports.Reload;
+import zabra.tools.connect.AdminClient;
+
+/** Reloads servers one at a time, and stops at the first failure. Not thread-safe. */
+public final class ReloadRun {
+    private final AdminClient client;
+
+    /** An empty id stands for the server that the user has named. */
+    private final List<Optional<Long>> servers;
+
+    private final List<Reload> checked = new ArrayList<>();
+
+    public ReloadRun(AdminClient client, boolean all) throws IOException {
+        this.client = client;
+        servers =
+                all
+                        ? client.members().stream().map(Optional::of).toList()
+                        : List.of(Optional.empty());
+    }
+
+    /** What each server would do. It changes nothing. */
+    public List<Reload> check() throws AdminException {
+        for (Optional<Long> server : servers) {
+            checked.add(call(server, Operations.CHECK_RELOAD.call()));
+        }
+        return List.copyOf(checked);
+    }
+
+    /**
+     * Call {@link #check} first.
+     *
+     * @param confirmed whether the user accepts the risks of the checked changes
+     * @param progress gets each result at once
+     * @return the results up to the first failure
+     */
+    public List<Reload> reload(boolean confirmed, Consumer<Reload> progress) throws AdminException {
+        List<Reload> results = new ArrayList<>();
+        for (int i = 0; i < servers.size() && results.stream().allMatch(ReloadRun::isDone); i++) {
+            results.add(
+                    call(
+                            servers.get(i),
+                            Operations.RELOAD.with(
+                                    confirmed ? checked.get(i).confirmation() : "")));
+            progress.accept(results.getLast());
+        }
+        return results;
+    }
+
+    public static boolean isDone(Reload result) {
+        return result.succeeded() && result.unfinished().isEmpty();
+    }
+
+    private Reload call(Optional<Long> server, Call<Reload> call) throws AdminException {
+        try {
+            return server.isPresent() ? client.call(server.get(), call) : client.callAnywhere(call);
+        } catch (AdminException e) {
+            if (server.isEmpty() && checked.isEmpty()) {
+                throw e;
+            }
+            long sid = server.orElseGet(() -> checked.getFirst().server());
+            boolean unknown = e.kind() == AdminException.Kind.NO_ANSWER && !call.onlyLooks();
+            return new Reload(
+                    sid,
+                    "",
+                    List.of(),
+                    List.of(),
+                    unknown ? List.of() : List.of(e.getMessage()),
+                    List.of(),
+                    "",
+                    unknown
+                            ? Optional.of(
+                                    "No answer has come: "
+                                            + e.getMessage()
+                                            + ". If the server runs, zabra reload --dry-run shows"
+                                            + " what is left.")
+                            : Optional.empty());
+        }
+    }
+}

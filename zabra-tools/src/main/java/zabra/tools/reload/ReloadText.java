@@ -1,0 +1,53 @@
+package zabra.tools.reload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import zabra.protocol.Printable;
+import zabra.server.config.KeyChange;
+import zabra.server.reports.Reload;
+
+/** The lines of {@code zabra reload}. */
+public final class ReloadText {
+    private ReloadText() {}
+
+    public static List<String> of(Reload result, boolean dryRun) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Server " + result.server() + " " + heading(result, dryRun));
+        for (KeyChange change : result.changes()) {
+            lines.add(
+                    row(
+                            dryRun && change.state().equals(KeyChange.APPLIED)
+                                    ? "to apply"
+                                    : change.state(),
+                            change.text()));
+        }
+        result.warnings().forEach(text -> lines.add(row("warning", text)));
+        result.risks()
+                .forEach(text ->
+                        lines.add(
+                                row(
+                                        dryRun || !result.succeeded() ? "to confirm" : "confirmed",
+                                        text)));
+        Stream.concat(result.errors().stream(), result.unfinished().stream())
+                .forEach(text -> lines.add(row("error", text)));
+        return lines.stream().map(Printable::line).toList();
+    }
+
+    private static String heading(Reload result, boolean dryRun) {
+        if (!result.succeeded()) {
+            return dryRun ? "would not reload:" : "has changed nothing:";
+        }
+        if (result.unfinished().isPresent()) {
+            return "has not finished:";
+        }
+        if (result.changes().isEmpty()) {
+            return "has found no change in " + result.file();
+        }
+        return (dryRun ? "would reload " : "has reloaded ") + result.file() + ":";
+    }
+
+    private static String row(String label, String text) {
+        return "  %-10s  %s".formatted(label, text);
+    }
+}
