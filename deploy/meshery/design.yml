@@ -476,6 +476,8 @@ components:
               valueFrom:
                 fieldRef:
                   fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
+            - name: ZABRA_SET_CONFIG_WATCH
+              value: "true"
             ports:
             - name: client
               containerPort: 2181

@@ -18,7 +18,6 @@ spec:
       app.kubernetes.io/name: zabra
       app.kubernetes.io/instance: zabra
       app.kubernetes.io/component: server
-
 ---
 # Lets the servers read how many replicas their StatefulSet is to have, and nothing else.
 apiVersion: v1
@@ -64,7 +63,6 @@ data:
     server.1=zabra-0.zabra-headless:2888:3888;2181
     server.2=zabra-1.zabra-headless:2888:3888;2181
     server.3=zabra-2.zabra-headless:2888:3888;2181
-
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -100,7 +98,6 @@ subjects:
   - kind: ServiceAccount
     name: zabra
     namespace: default
-
 ---
 # Names for each pod, ready or not: servers must find each other before any of them is ready.
 apiVersion: v1
@@ -150,7 +147,6 @@ spec:
       port: 2181
       targetPort: client
       protocol: TCP
-
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -28,6 +28,9 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
+import zabra.protocol.quorum.LearnerInfo;
+import zabra.protocol.quorum.QuorumCodec;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.server.ServerEnvironment;
 
 /**
@@ -252,7 +255,18 @@ final class LiveKeyProbes implements Clock {
         return servers.runLocally("status --json").out().contains("\"north\"");
     }
 
-    Object leads() throws Exception {
+    /** Whether any server offers its epoch to observer 9. */
+Object strangerJoins() throws IOException {
+ JuteWriter out = new JuteWriter();
+ QuorumCodec.write(out, new QuorumMessage.ObserverInfo(0, LearnerInfo.of(9, 0)));
+ boolean offered = false;
+ for (int sid = 1; sid <= 3; sid++) {
+  try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), servers.quorumPort(sid))) { socket.getOutputStream().write(out.toByteArray()); offered |= socket.getInputStream().read() >= 0; }
+ }
+ return offered;
+}
+
+Object leads() throws Exception {
         return soon(() -> servers.ask(1, "srvr").contains("Mode: leader"));
     }
 

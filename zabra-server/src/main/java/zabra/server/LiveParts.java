@@ -45,7 +45,7 @@ record LiveParts(
         config.ensemble()
                 .ifPresent(own -> {
                     peer.replica().member().setPreference(own.preference());
-                    member.orElseThrow().change(own.ports().tls(), next.logins().servers());
+                    member.orElseThrow().change(own.ports(), next.logins().servers());
                 });
     }
 }

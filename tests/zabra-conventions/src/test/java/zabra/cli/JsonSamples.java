@@ -37,10 +37,12 @@ final class JsonSamples {
             session: list -s SERVER
             limit: -s SERVER
             access: -s SERVER
+            reload: ~/1.cfg --dry-run
+            certificates: ~/1.cfg ~/certs
             ask: srvr -s SERVER
             backup-key: ~/key
             backup: ~/1.cfg --to ~/store --once
-            status: -s SERVER --accept=ensemble-fragile,tree-open,purge-off,tls-off,disk-unguarded,reconfig-off,capacity-disk,server-disk-slow,server-details-unknown,backup-unknown
+            status: -s SERVER --accept=ensemble-fragile,tree-open,purge-off,tls-off,join-open,disk-unguarded,reconfig-off,capacity-disk,server-disk-slow,server-details-unknown,backup-unknown
             backups: ~/store --max-age 1h
             verify: ~/store --max-age 1h
             diff: /app --from ~/store --since 0x100000001

@@ -25,7 +25,7 @@ public record MembershipRequest(String joining, String leaving, String members) 
     /**
      * A request for this version changes nothing, because no membership has it. A Zabra leader
      * answers NewConfigNoQuorum until it has connected to each new voter, and then BadVersion.
-     * Other leaders answer BadVersion at once.
+     * The request also announces the new members, for {@code member.admit}. Other leaders answer BadVersion at once.
      */
     public static final long PROBE_VERSION = Long.MAX_VALUE;
 

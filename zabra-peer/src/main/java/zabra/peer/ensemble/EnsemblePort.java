@@ -96,4 +96,7 @@ public interface EnsemblePort {
     default Optional<String> probe(Member server) {
         return Optional.empty();
     }
+
+/** Lets a future member join within the next minute, in spite of {@code member.admit}. Any thread. */
+default void announce(Member server) {}
 }

@@ -53,8 +53,10 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
      */
     private boolean announced;
 
-    /** The number in the first message of a learner that is no member yet; otherwise -1. */
-    private long outsider = -1;
+    /** The number in a learner's first message; otherwise -1. */
+private long learner = -1;
+
+private boolean acceptsLong;
 
     /** Receives the bytes of a state; null if none is being received. */
     private StatePipe state;
@@ -94,11 +96,13 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
      * its messages.
      */
     private void acceptLongMessages() {
-        outsider = -1;
+        acceptsLong = true;
         decoder.raiseLengthMax(port.options().queuedBytesMax());
     }
 
-    Wire wire() {
+    boolean isAdmitted() { return dialed || port.connections().gate().admits(learner, wire.remoteHost()); }
+
+Wire wire() {
         return wire;
     }
 
@@ -168,7 +172,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         if (end.isClosed()) {
             return;
         }
-        if (outsider >= 0 && port.connections().membership().members().containsKey(outsider)) {
+        if (!acceptsLong && port.connections().membership().members().containsKey(learner)) {
             acceptLongMessages();
         }
         try {
@@ -236,12 +240,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         List<QuorumMessage> all = messages;
         messages = new ArrayList<>();
         if (!announced) {
-            if (!port.introduced(this)) {
-                wire.close();
-                return;
-            }
-            announced = true;
-            outsider =
+            learner =
                     switch (all.getFirst()) {
                         case QuorumMessage.FollowerInfo(_, LearnerInfo info) when info.hasSid() ->
                                 info.sid();
@@ -249,6 +248,12 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                                 info.sid();
                         default -> -1;
                     };
+if (!port.introduced(this)) {
+                wire.close();
+                return;
+            }
+            announced = true;
+            
         }
         long bytes = messageBytes;
         messageBytes = 0;

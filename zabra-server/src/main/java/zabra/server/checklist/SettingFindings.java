@@ -2,8 +2,11 @@ package zabra.server.checklist;
 
 import java.util.ArrayList;
 import java.util.List;
+import zabra.network.sasl.QuorumSaslOptions;
+import zabra.network.tls.ClientAuth;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.EnsembleConfig;
+import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.reports.Finding;
 import zabra.server.reports.ServerFacts.Setting;
@@ -60,7 +63,8 @@ final class SettingFindings {
                             "A server that starts with an empty or wrong disk can lose writes.",
                             "Set db.autocreate=agreed, and the same cluster.name on all servers."));
         }
-        if (!ensemble.reconfiguration()) {
+        if (admitsStrangers(ensemble.ports())) { found.add(Finding.warning("join-open", "Anybody who reaches the quorum port can join as a server, and read or change all data.", "Set member.admit=listed, or require TLS or logins between servers: docs/security.md")); }
+if (!ensemble.reconfiguration()) {
             found.add(
                     Finding.warning(
                             "reconfig-off",
@@ -69,7 +73,12 @@ final class SettingFindings {
         }
     }
 
-    static boolean takesPlainClients(ServerConfig config) {
+    private static boolean admitsStrangers(QuorumPortsConfig ports) {
+ return !ports.listedOnly() && ports.sasl().filter(QuorumSaslOptions::demands).isEmpty()
+   && ports.tls().filter(tls -> !tls.accepts().takesPlain() && tls.options().clientAuth() == ClientAuth.NEED).isEmpty();
+}
+
+static boolean takesPlainClients(ServerConfig config) {
         return config.clientPort().isListening() && config.tls().clientPort().takesPlain();
     }
 

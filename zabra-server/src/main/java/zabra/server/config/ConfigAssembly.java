@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Member;
 import zabra.network.client.ClientPortOptions;
+import zabra.network.quorum.QuorumTlsOptions;
 import zabra.protocol.quorum.PeerAddress;
 
 /** Builds a {@link ServerConfig} from settings, and checks rules that span keys. */
@@ -44,21 +45,7 @@ final class ConfigAssembly {
      */
     ServerConfig reassemble(ServerConfig running) {
         TlsAssembly tls = new TlsAssembly(settings);
-        Optional<EnsembleConfig> member =
-                running.ensemble()
-                        .map(own ->
-                                own.reloaded(
-                                        settings.get(EnsembleKeys.MEMBER_ZONE),
-                                        settings.get(EnsembleKeys.MEMBER_LEADER),
-                                        own.ports()
-                                                .with(
-                                                        own.ports()
-                                                                .tls()
-                                                                .map(before ->
-                                                                        tls.serverModes(
-                                                                                before.options())),
-                                                        QuorumSaslKeys.options(settings))));
-        return assemble(
+        Optional<EnsembleConfig> member = running.ensemble().map(this::reassemble); return assemble(
                         running.dirs(),
                         running.clientPort(),
                         tls.withModes(running.tls()),
@@ -67,7 +54,13 @@ final class ConfigAssembly {
                 .withFile(running.http().admin().file());
     }
 
-    private ServerConfig assemble(
+    private EnsembleConfig reassemble(EnsembleConfig running) {
+ Optional<QuorumTlsOptions> tls = running.ports().tls().map(QuorumTlsOptions::options).map(new TlsAssembly(settings)::serverModes);
+ QuorumPortsConfig ports = running.ports().with(tls, QuorumSaslKeys.options(settings), settings.get(EnsembleKeys.MEMBER_ADMIT));
+ return running.reloaded(settings.get(EnsembleKeys.MEMBER_ZONE), settings.get(EnsembleKeys.MEMBER_LEADER), ports);
+}
+
+private ServerConfig assemble(
             DataDirs dirs,
             ClientPortOptions clientPort,
             TlsConfig tls,

@@ -19,6 +19,7 @@ import zabra.network.sasl.QuorumSaslOptions;
  * @param sasl SASL between servers; empty for none ({@code quorum.auth.…})
  * @param failoverTimeoutMillis silence after which a leader is replaced; 0 for {@code syncLimit}
  *     ticks ({@code failover.timeoutMs})
+ * @param listedOnly whether only members and announced servers may join ({@code member.admit})
  */
 public record QuorumPortsConfig(
         boolean listenOnAll,
@@ -28,7 +29,7 @@ public record QuorumPortsConfig(
         boolean multiAddress,
         Optional<QuorumTlsOptions> tls,
         Optional<QuorumSaslOptions> sasl,
-        int failoverTimeoutMillis) {
+        int failoverTimeoutMillis, boolean listedOnly) {
 
     static final int FAILOVER_TIMEOUT_MILLIS_MIN = 100;
 
@@ -43,7 +44,11 @@ public record QuorumPortsConfig(
                     Optional.empty(),
                     Optional.empty());
 
-    /** With the default failover timeout. */
+    /** Any server may join. */
+public QuorumPortsConfig(boolean listenOnAll, int bindRetries, int connectTimeoutMillis, int handshakeTimeoutMillis, boolean multiAddress, Optional<QuorumTlsOptions> tls, Optional<QuorumSaslOptions> sasl, int failoverTimeoutMillis) {
+this(listenOnAll, bindRetries, connectTimeoutMillis, handshakeTimeoutMillis, multiAddress, tls, sasl, failoverTimeoutMillis, false); }
+
+/** With the default failover timeout. */
     public QuorumPortsConfig(
             boolean listenOnAll,
             int bindRetries,
@@ -64,7 +69,7 @@ public record QuorumPortsConfig(
     }
 
     QuorumPortsConfig with(
-            Optional<QuorumTlsOptions> otherTls, Optional<QuorumSaslOptions> otherSasl) {
+            Optional<QuorumTlsOptions> otherTls, Optional<QuorumSaslOptions> otherSasl, boolean otherListedOnly) {
         return new QuorumPortsConfig(
                 listenOnAll,
                 bindRetries,
@@ -72,7 +77,6 @@ public record QuorumPortsConfig(
                 handshakeTimeoutMillis,
                 multiAddress,
                 otherTls,
-                otherSasl,
-                failoverTimeoutMillis);
+                otherSasl, failoverTimeoutMillis, otherListedOnly);
     }
 }

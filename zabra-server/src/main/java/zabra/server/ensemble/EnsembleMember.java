@@ -102,8 +102,7 @@ public final class EnsembleMember {
                                 .orElse(QuorumSasl.OFF),
                         disks.syncStorage(member.historyShare(), treeLock, memory.linkBytesMax()),
                         fatal::end);
-        monitor =
-                new QuorumMonitor(
+        network.admitOnlyListed(member.ports().listedOnly()); monitor = new QuorumMonitor(
                         clock,
                         config.sessions().tickMillis(),
                         member.sid(),
@@ -123,10 +122,11 @@ public final class EnsembleMember {
         return logins.map(own -> own.withHosts(() -> hosts(live.everybody())));
     }
 
-    /** See {@link QuorumNetwork#change}. */
-    public void change(Optional<QuorumTlsOptions> tls, Optional<QuorumLogins> logins) {
-        network.change(tls, withHosts(logins));
-    }
+/** Applies the live keys of the two ports. */
+public void change(QuorumPortsConfig ports, Optional<QuorumLogins> logins) { network.change(ports.tls(), withHosts(logins)); network.admitOnlyListed(ports.listedOnly()); }
+
+/** See {@link QuorumNetwork#hasSeenAddressOf}. */
+public CompletableFuture<Boolean> hasSeenAddressOf(long sid) { return network.hasSeenAddressOf(sid); }
 
     /** See {@link QuorumNetwork#probe}. */
     public CompletableFuture<String> probe(

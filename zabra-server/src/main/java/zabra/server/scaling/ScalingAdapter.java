@@ -91,4 +91,6 @@ public final class ScalingAdapter implements VoterScaling.Ensemble {
     public Optional<String> probe(Member server) {
         return port.probe(server);
     }
+
+@Override public void announce(Member server) { port.announce(server); }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
@@ -41,7 +42,10 @@ public final class VoterScaling implements AutoCloseable {
         /** See {@link EnsemblePort#probe}. */
         Optional<String> probe(Member server);
 
-        /** Proposes a change. The leader logs why it refuses one. */
+        /** See {@link EnsemblePort#announce}. */
+void announce(Member server);
+
+/** Proposes a change. The leader logs why it refuses one. */
         void propose(ScalingStep step, long version);
     }
 
@@ -76,7 +80,8 @@ public final class VoterScaling implements AutoCloseable {
             int replicas = api.replicas(set.name());
             problem = "";
             Membership present = ensemble.membership();
-            ScalingStep.next(set, replicas, present, ensemble.following())
+            LongStream.rangeClosed(set.first(), set.last(replicas)).mapToObj(set::member).forEach(ensemble::announce); set.observers().forEach(ensemble::announce);
+ScalingStep.next(set, replicas, present, ensemble.following())
                     .filter(this::isReachable)
                     .ifPresent(step -> {
                         LOG.info(

@@ -156,6 +156,8 @@ class VoterScalingTest {
     }
 
     private static final class FakeEnsemble implements VoterScaling.Ensemble {
+@Override public void announce(Member server) {}
+
         private final List<String> proposed = new ArrayList<>();
         private Membership membership =
                 Membership.majority(7, List.of(SET.member(1), SET.member(2), SET.member(3)));

@@ -34,7 +34,7 @@ public final class FindingIds {
                     "ensemble-versions",
                     "ensemble-zone",
                     "ensemble-zone-unknown",
-                    "purge-off",
+                    "join-open", "purge-off",
                     "reconfig-off",
                     "restart-differs",
                     "restart-fails",

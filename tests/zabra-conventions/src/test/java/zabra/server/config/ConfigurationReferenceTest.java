@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import zabra.conventions.ReferencePage;
-import zabra.conventions.Repository;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Trait;
 
@@ -112,9 +111,7 @@ final class ConfigurationReferenceTest {
     @Test
     void theChartKnowsTheLiveKeys() throws IOException {
         Path file =
-                Repository.ofWorkingDirectory()
-                        .root()
-                        .resolve("deploy/chart/zabra/files/live-keys.txt");
+                Path.of("../../deploy/chart/zabra/files/live-keys.txt");
         String names =
                 Files.readAllLines(file).stream()
                         .filter(line -> !line.startsWith("#"))

@@ -119,7 +119,7 @@ final class DrilledEnsemble {
                 db.autocreate=agreed
                 member.zone=zone$ID
                 4lw.commands.whitelist=*
-                status.accept=reconfig-off,capacity-disk,tls-off,tree-open
+                status.accept=reconfig-off,capacity-disk,tls-off,join-open,tree-open
                 END
                 """);
     }

@@ -46,6 +46,7 @@ final class EverydayOutputsTest extends ThreeServers {
             autopurge.purgeInterval=1
             db.autocreate=agreed
             cluster.name=orders
+            member.admit=listed
             status.accept=tls-off,capacity-disk
             4lw.commands.whitelist=srvr,mntr,conf,cons,safe
             load.administrators=digest:ops:w4PIv8/Wzcq4qj4/MfEQ8pvUSS4=
