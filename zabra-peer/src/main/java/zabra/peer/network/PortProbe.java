@@ -59,7 +59,7 @@ final class PortProbe implements Dialer.Outcome {
 
     private final class Connection extends CallConnection {
         private final Loop.Timer timeout = loop.after(ANSWER_MILLIS, () -> end("no answer"));
-        private String problem = "the connection was closed without an answer";
+        private boolean reported;
 
         Connection(Wire wire) {
             super(wire, REPLY_BYTES);
@@ -70,15 +70,12 @@ final class PortProbe implements Dialer.Outcome {
             end(Arrays.equals(reply, reply(sid)) ? "" : "another server answers there");
         }
 
-        private void end(String found) {
-            problem = found;
-            wire.close();
-        }
+        private void end(String problem) {
+// A connection with TLS takes a second to close.
+report(problem); wire.close(); }
 
-        @Override
-        public void closed() {
-            timeout.cancel();
-            result.accept(problem);
-        }
+@Override public void closed() { report("the connection was closed without an answer"); }
+
+private void report(String problem) { if (!reported) { reported = true; timeout.cancel(); result.accept(problem); } }
     }
 }

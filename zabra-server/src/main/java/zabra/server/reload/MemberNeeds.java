@@ -49,8 +49,7 @@ record MemberNeeds(boolean tls, boolean login, Set<String> droppedUsers, long re
                                         + change
                                         + ": "
                                         + answer.problem()
-                                        + ". Every member must run Zabra 0.5.0 or later, and"
-                                        + " answer."))
+                                        + "."))
                 .map(text -> "Server " + answer.sid() + " " + text);
     }
 
