@@ -165,6 +165,7 @@ private ServerConfig assemble(
                     settings.say(
                             AccessKeys.SKIP_ACL, "every client may read and change everything"));
         }
+        new IdentityWarnings(settings).check(families.superUsers());
         return new AuthConfig(
                 settings.get(AccessKeys.SKIP_ACL),
                 digest,

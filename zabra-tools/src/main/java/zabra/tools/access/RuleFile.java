@@ -50,8 +50,6 @@ public final class RuleFile {
     private static IOException tooLong(Path file) {
         return new IOException(
                 file
-                        + " has more than "
-                        + RuleText.BYTES_MAX
-                        + " bytes. Remove comments, or join blocks");
+                        + " is too long. Its bytes in UTF-8 and its number of lines may add up to at most " + RuleText.BYTES_MAX + ". Remove comments, or join blocks");
     }
 }

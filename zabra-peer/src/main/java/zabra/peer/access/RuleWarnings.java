@@ -1,0 +1,96 @@
+package zabra.peer.access;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import zabra.protocol.Id;
+import zabra.protocol.Paths;
+import zabra.protocol.Printable;
+import zabra.tree.acl.IdentityMistakes;
+
+/** Names the lines of valid rules that cannot mean what their author meant. */
+public final class RuleWarnings {
+
+    /** Looks at the tree. */
+    public interface Tree {
+        boolean exists(String path) throws IOException, InterruptedException;
+    }
+
+    private static final Pattern WILDCARD = Pattern.compile("[*?]|\\[.*]|\\{.*}|/\\.\\.\\.$");
+    private static final Pattern LIST = Pattern.compile("[,;:| ]/|[,;]");
+    private static final Pattern STRAY = Pattern.compile("[#\"'\\p{Pi}\\p{Pf}\\p{Cf}]|\\p{Z}$");
+
+    private final List<String> protectedPaths;
+    private final Optional<Tree> tree;
+
+    private RuleWarnings(List<String> protectedPaths, Optional<Tree> tree) {
+        this.protectedPaths = protectedPaths;
+        this.tree = tree;
+    }
+
+    /**
+     * Returns at most one warning for each line. Each begins with the number of its line.
+     *
+     * @param rules a text that {@link RuleText#parse} accepts
+     * @param tree empty if no server is at hand
+     */
+    public static List<String> of(String rules, Optional<Tree> tree) throws IOException, InterruptedException {
+        RuleWarnings check = new RuleWarnings(RuleText.parse(rules).protectedPaths(), tree);
+        List<String> warnings = new ArrayList<>();
+        List<String> lines = rules.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String place = "line " + (i + 1) + ": ";
+            check.ofLine(Words.split(lines.get(i))).ifPresent(text -> warnings.add(place + Printable.line(text)));
+        }
+        return warnings;
+    }
+
+    /** The warning for an identity that {@link RuleText#client} accepts. */
+    public static Optional<String> ofClient(String client) {
+        String[] parts = client.split(":", 2);
+        return IdentityMistakes.find(new Id(parts[0], parts[1]), IdentityMistakes.ANY_HASH_BYTES, name -> Words.quote(parts[0] + ":" + name));
+    }
+
+    private Optional<String> ofLine(List<String> words) throws IOException, InterruptedException {
+        return switch (words.isEmpty() ? "" : words.getFirst()) {
+            case "protect" -> ofProtected(words.get(1));
+            case "client" -> ofClient(words.get(1));
+            case "subtree" -> ofGrant(words.get(1), true);
+            case "znode" -> ofGrant(words.get(1), false);
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> ofProtected(String path) throws IOException, InterruptedException {
+        if (path.equals(Paths.ROOT) || isInTree(path)) {
+            return Optional.empty();
+        }
+        return ofSpelling(path).or(() -> tree.map(_ -> Words.quote(path) + " does not exist, so this line protects no znode now. Check the spelling, also upper and lower case"));
+    }
+
+    private Optional<String> ofGrant(String path, boolean subtree) throws IOException, InterruptedException {
+        Optional<String> spelling = ofSpelling(path);
+        if (spelling.isPresent() && !isInTree(path)) {
+            return spelling;
+        }
+        return protectedPaths.stream().anyMatch(top -> Paths.isIn(path, top) || (subtree && Paths.isIn(top, path)))
+                ? Optional.empty()
+                : Optional.of("no protect line covers " + Words.quote(path) + ", so the rules let every client use it. Add: protect " + Words.quote(path));
+    }
+
+    private boolean isInTree(String path) throws IOException, InterruptedException {
+        return tree.isPresent() && tree.get().exists(path);
+    }
+
+    private static Optional<String> ofSpelling(String path) {
+        String one = Words.quote(path) + " is read as one path";
+        if (WILDCARD.matcher(path).find()) {
+            return Optional.of(one + ", because rules have no wildcards or variables. Write a line for each path");
+        } else if (LIST.matcher(path).find()) {
+            return Optional.of(one + ", not as a list. Write a line for each path");
+        }
+        return STRAY.matcher(path).find() ? Optional.of(one + ", including its quote, # or invisible character") : Optional.empty();
+    }
+}
