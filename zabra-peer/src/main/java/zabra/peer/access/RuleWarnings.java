@@ -36,13 +36,15 @@ public final class RuleWarnings {
      * @param rules a text that {@link RuleText#parse} accepts
      * @param tree empty if no server is at hand
      */
-    public static List<String> of(String rules, Optional<Tree> tree) throws IOException, InterruptedException {
+    public static List<String> of(String rules, Optional<Tree> tree)
+            throws IOException, InterruptedException {
         RuleWarnings check = new RuleWarnings(RuleText.parse(rules).protectedPaths(), tree);
         List<String> warnings = new ArrayList<>();
         List<String> lines = rules.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String place = "line " + (i + 1) + ": ";
-            check.ofLine(Words.split(lines.get(i))).ifPresent(text -> warnings.add(place + Printable.line(text)));
+            check.ofLine(Words.split(lines.get(i)))
+                    .ifPresent(text -> warnings.add(place + Printable.line(text)));
         }
         return warnings;
     }
@@ -50,7 +52,10 @@ public final class RuleWarnings {
     /** The warning for an identity that {@link RuleText#client} accepts. */
     public static Optional<String> ofClient(String client) {
         String[] parts = client.split(":", 2);
-        return IdentityMistakes.find(new Id(parts[0], parts[1]), IdentityMistakes.ANY_HASH_BYTES, name -> Words.quote(parts[0] + ":" + name));
+        return IdentityMistakes.find(
+                new Id(parts[0], parts[1]),
+                IdentityMistakes.ANY_HASH_BYTES,
+                name -> Words.quote(parts[0] + ":" + name));
     }
 
     private Optional<String> ofLine(List<String> words) throws IOException, InterruptedException {
@@ -67,17 +72,29 @@ public final class RuleWarnings {
         if (path.equals(Paths.ROOT) || isInTree(path)) {
             return Optional.empty();
         }
-        return ofSpelling(path).or(() -> tree.map(_ -> Words.quote(path) + " does not exist, so this line protects no znode now. Check the spelling, also upper and lower case"));
+        return ofSpelling(path)
+                .or(() ->
+                        tree.map(_ ->
+                                Words.quote(path)
+                                        + " does not exist, so this line protects no znode now."
+                                        + " Check the spelling, also upper and lower case"));
     }
 
-    private Optional<String> ofGrant(String path, boolean subtree) throws IOException, InterruptedException {
+    private Optional<String> ofGrant(String path, boolean subtree)
+            throws IOException, InterruptedException {
         Optional<String> spelling = ofSpelling(path);
         if (spelling.isPresent() && !isInTree(path)) {
             return spelling;
         }
-        return protectedPaths.stream().anyMatch(top -> Paths.isIn(path, top) || (subtree && Paths.isIn(top, path)))
+        return protectedPaths.stream()
+                        .anyMatch(
+                                top -> Paths.isIn(path, top) || (subtree && Paths.isIn(top, path)))
                 ? Optional.empty()
-                : Optional.of("no protect line covers " + Words.quote(path) + ", so the rules let every client use it. Add: protect " + Words.quote(path));
+                : Optional.of(
+                        "no protect line covers "
+                                + Words.quote(path)
+                                + ", so the rules let every client use it. Add: protect "
+                                + Words.quote(path));
     }
 
     private boolean isInTree(String path) throws IOException, InterruptedException {
@@ -87,10 +104,15 @@ public final class RuleWarnings {
     private static Optional<String> ofSpelling(String path) {
         String one = Words.quote(path) + " is read as one path";
         if (WILDCARD.matcher(path).find()) {
-            return Optional.of(one + ", because rules have no wildcards or variables. Write a line for each path");
+            return Optional.of(
+                    one
+                            + ", because rules have no wildcards or variables. Write a line for"
+                            + " each path");
         } else if (LIST.matcher(path).find()) {
             return Optional.of(one + ", not as a list. Write a line for each path");
         }
-        return STRAY.matcher(path).find() ? Optional.of(one + ", including its quote, # or invisible character") : Optional.empty();
+        return STRAY.matcher(path).find()
+                ? Optional.of(one + ", including its quote, # or invisible character")
+                : Optional.empty();
     }
 }

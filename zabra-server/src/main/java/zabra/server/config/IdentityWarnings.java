@@ -28,19 +28,31 @@ record IdentityWarnings(Settings settings) {
         checkName(TlsKeys.SUPER_USER, X509AuthProvider.SCHEME);
         checkName(SaslKeys.SUPER_USER, SaslAuthProvider.SCHEME);
         for (String user : new TreeSet<>(superUsers)) {
-            mistake(new Id(SaslAuthProvider.SCHEME, user), "").ifPresent(text -> settings.warn("superUser.N=" + Secrets.setting("superUser", user) + ": " + text));
+            mistake(new Id(SaslAuthProvider.SCHEME, user), "")
+                    .ifPresent(text ->
+                            settings.warn(
+                                    "superUser.N="
+                                            + Secrets.setting("superUser", user)
+                                            + ": "
+                                            + text));
         }
         List<Id> administrators = settings.get(AccessKeys.LOAD_ADMINISTRATORS);
         for (int i = 0; i < administrators.size(); i++) {
             Id id = administrators.get(i);
             String place = "identity " + (i + 1) + ": ";
-            mistake(id, id.scheme() + ":").ifPresent(text -> warn(AccessKeys.LOAD_ADMINISTRATORS, place + text));
+            mistake(id, id.scheme() + ":")
+                    .ifPresent(text -> warn(AccessKeys.LOAD_ADMINISTRATORS, place + text));
         }
         String pattern = settings.get(AccessKeys.ALT_NAME_PATTERN);
         if (pattern.matches(".*[/:-]\\*.*")) {
-            warn(AccessKeys.ALT_NAME_PATTERN, "in a regular expression, * only repeats the character before it. For any text, write .*");
+            warn(
+                    AccessKeys.ALT_NAME_PATTERN,
+                    "in a regular expression, * only repeats the character before it. For any text,"
+                            + " write .*");
         } else if (pattern.matches(".*(/|\\s#.*)|\\w+:[\\s\"'^].*")) {
-            warn(AccessKeys.ALT_NAME_PATTERN, "the pattern must match a whole name, as URI:spiffe://example[.]org/.* does");
+            warn(
+                    AccessKeys.ALT_NAME_PATTERN,
+                    "the pattern must match a whole name, as URI:spiffe://example[.]org/.* does");
         }
     }
 
@@ -57,16 +69,22 @@ record IdentityWarnings(Settings settings) {
 
     private Optional<String> mistake(Id id, String prefix) {
         if (MISREAD.matcher(id.id()).find()) {
-            return Optional.of("the file is read as Latin-1, so no client has this name. Write each character outside ASCII as an escape, such as \\u00fc");
-        } else if (id.scheme().equals(SanAuthProvider.SCHEME) && settings.get(AccessKeys.ALT_NAME_PATTERN).isEmpty()) {
-            return Optional.of("no client has a san identity, because tls.identityPattern is not set");
+            return Optional.of(
+                    "the file is read as Latin-1, so no client has this name. Write each character"
+                            + " outside ASCII as an escape, such as \\u00fc");
+        } else if (id.scheme().equals(SanAuthProvider.SCHEME)
+                && settings.get(AccessKeys.ALT_NAME_PATTERN).isEmpty()) {
+            return Optional.of(
+                    "no client has a san identity, because tls.identityPattern is not set");
         }
         return IdentityMistakes.find(id, hashBytes(), name -> prefix + name.replace("\\", "\\\\"));
     }
 
     private Set<Integer> hashBytes() {
         try {
-            return Set.of(MessageDigest.getInstance(settings.get(AccessKeys.DIGEST_ALGORITHM)).getDigestLength());
+            return Set.of(
+                    MessageDigest.getInstance(settings.get(AccessKeys.DIGEST_ALGORITHM))
+                            .getDigestLength());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("the key accepts only known algorithms", e);
         }

@@ -50,6 +50,9 @@ public final class RuleFile {
     private static IOException tooLong(Path file) {
         return new IOException(
                 file
-                        + " is too long. Its bytes in UTF-8 and its number of lines may add up to at most " + RuleText.BYTES_MAX + ". Remove comments, or join blocks");
+                        + " is too long. Its bytes in UTF-8 and its number of lines may add up to"
+                        + " at most "
+                        + RuleText.BYTES_MAX
+                        + ". Remove comments, or join blocks");
     }
 }

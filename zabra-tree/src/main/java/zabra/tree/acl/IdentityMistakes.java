@@ -30,13 +30,15 @@ public final class IdentityMistakes {
      * @param spelling turns a corrected name into the text that the user must write
      * @return empty if the identity looks right
      */
-    public static Optional<String> find(Id id, Set<Integer> hashBytes, UnaryOperator<String> spelling) {
+    public static Optional<String> find(
+            Id id, Set<Integer> hashBytes, UnaryOperator<String> spelling) {
         String name = id.id();
         return switch (id.scheme()) {
             case IpAuthProvider.SCHEME -> ofAddress(name);
             case DigestAuthProvider.SCHEME -> ofHash(name, hashBytes).or(() -> ofText(name));
             case X509AuthProvider.SCHEME -> ofText(name).or(() -> ofSubject(name, spelling));
-            case SaslAuthProvider.SCHEME, SanAuthProvider.SCHEME -> ofText(name).or(() -> ofName(name, spelling));
+            case SaslAuthProvider.SCHEME, SanAuthProvider.SCHEME ->
+                    ofText(name).or(() -> ofName(name, spelling));
             default -> Optional.empty();
         };
     }
@@ -53,9 +55,12 @@ public final class IdentityMistakes {
         } else if (has(name, "[\\p{Cc}\\p{Cf}\\p{Z}&&[^ ]]")) {
             return Optional.of("the name has an invisible character");
         } else if (name.contains("*")) {
-            return Optional.of("* is no wildcard, and matches only the character *. Name each client");
+            return Optional.of(
+                    "* is no wildcard, and matches only the character *. Name each client");
         }
-        return has(name, "\\$\\{|\\{\\{") ? Optional.of("the name has a variable that nothing has replaced") : Optional.empty();
+        return has(name, "\\$\\{|\\{\\{")
+                ? Optional.of("the name has a variable that nothing has replaced")
+                : Optional.empty();
     }
 
     private static Optional<String> ofAddress(String name) {
@@ -66,23 +71,35 @@ public final class IdentityMistakes {
         }
         int lowestBit = new BigInteger(1, address).getLowestSetBit();
         if (parts.length == 1) {
-            return lowestBit < 0 ? Optional.of("no client has this address. For all addresses, add /0") : Optional.empty();
+            return lowestBit < 0
+                    ? Optional.of("no client has this address. For all addresses, add /0")
+                    : Optional.empty();
         }
         return lowestBit >= 0 && lowestBit < 8 * address.length - Integer.parseInt(parts[1])
-                ? Optional.of(name + " matches its whole network. For one machine, remove /" + parts[1] + ". For the network, write its first address")
+                ? Optional.of(
+                        name
+                                + " matches its whole network. For one machine, remove /"
+                                + parts[1]
+                                + ". For the network, write its first address")
                 : Optional.empty();
     }
 
     private static Optional<String> ofHash(String name, Set<Integer> hashBytes) {
         return isHash(name.substring(name.indexOf(':') + 1), hashBytes)
                 ? Optional.empty()
-                : Optional.of("the text after the user's name does not have the length and form of a hash, so no login matches. If that text is a password, change the password. To compute the hash, see docs/access.md#clients-with-a-digest-login");
+                : Optional.of(
+                        "the text after the user's name does not have the length and form of a"
+                            + " hash, so no login matches. If that text is a password, change the"
+                            + " password. To compute the hash, see"
+                            + " docs/access.md#clients-with-a-digest-login");
     }
 
     private static boolean isHash(String text, Set<Integer> hashBytes) {
         try {
             byte[] hash = Base64.getDecoder().decode(text);
-            return hashBytes.contains(hash.length) && Base64.getEncoder().encodeToString(hash).equals(text) && !text.matches("\\p{XDigit}+");
+            return hashBytes.contains(hash.length)
+                    && Base64.getEncoder().encodeToString(hash).equals(text)
+                    && !text.matches("\\p{XDigit}+");
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -118,13 +135,16 @@ public final class IdentityMistakes {
         }
         Optional<String> right = subject(text);
         if (right.isEmpty()) {
-            return Optional.of("this is no subject of a certificate. A subject looks like CN=alice,O=Example");
+            return Optional.of(
+                    "this is no subject of a certificate. A subject looks like CN=alice,O=Example");
         }
         String advice = respell(spelling.apply(right.get()));
         // By default, OpenSSL prints spaces after the commas, and the parts in the opposite order.
         return Optional.of(
                 has(text, "(?<!\\\\), ")
-                        ? advice + " or, if OpenSSL has printed the subject, " + spelling.apply(reversed(right.get(), "(?<!\\\\),"))
+                        ? advice
+                                + " or, if OpenSSL has printed the subject, "
+                                + spelling.apply(reversed(right.get(), "(?<!\\\\),"))
                         : advice);
     }
 
