@@ -180,16 +180,13 @@ public final class Acls {
         int before = result.size();
         for (Id identity : identities) {
             AuthProvider provider = providers.get(identity.scheme());
-            if (provider != null && provider.isAuthenticating() && !isNameless(identity)) {
+            if (provider != null
+                    && provider.isAuthenticating()
+                    && !X509AuthProvider.isSharedSubject(identity, identities)) {
                 result.add(new Acl(perms, identity));
             }
         }
         return result.size() > before;
-    }
-
-    /** A certificate without a subject. */
-    private static boolean isNameless(Id identity) {
-        return identity.scheme().equals(X509AuthProvider.SCHEME) && "".equals(identity.id());
     }
 
     private boolean isWellFormed(Id id) {

@@ -15,6 +15,8 @@ import zabra.protocol.Id;
 public final class X509AuthProvider implements AuthProvider {
     public static final String SCHEME = "x509";
 
+    private static final String SPIFFE = "spiffe://";
+
     private volatile String superUser;
 
     /** Null if alternative names do not count. */
@@ -34,19 +36,48 @@ public final class X509AuthProvider implements AuthProvider {
         return SCHEME;
     }
 
-    /** All identities that the certificate proves, also those of the scheme {@code san}. */
+    /**
+     * All identities that the certificate proves, also those of the scheme {@code san}. The subject
+     * comes first, but last in a SPIFFE certificate. So the leader can tell the two kinds apart,
+     * also if the pattern keeps only a part of a name.
+     */
     public List<Id> identities(ClientCertificate certificate) {
         List<Id> identities = new ArrayList<>();
         if (!certificate.subject().isEmpty() && certificate.subject().equals(superUser)) {
             identities.add(Acls.SUPER);
         }
-        identities.add(new Id(SCHEME, certificate.subject()));
+        int first = identities.size();
         if (alternativeNames != null) {
             for (String name : SanAuthProvider.names(certificate, alternativeNames)) {
                 identities.add(new Id(SanAuthProvider.SCHEME, name));
             }
         }
+        boolean spiffe =
+                certificate.alternativeNames().stream()
+                        .anyMatch(name -> name.startsWith("URI:" + SPIFFE));
+        identities.add(spiffe ? identities.size() : first, new Id(SCHEME, certificate.subject()));
         return List.copyOf(identities);
+    }
+
+    /**
+     * Whether this identity is a subject that other clients may have, too: an empty subject, or
+     * that of a SPIFFE certificate with a {@code san} identity. SPIRE gives one subject to all
+     * workloads.
+     */
+    static boolean isSharedSubject(Id identity, List<Id> all) {
+        if (!identity.scheme().equals(SCHEME)) {
+            return false;
+        }
+        int subject = all.indexOf(identity);
+        for (int i = 0; i < all.size(); i++) {
+            Id other = all.get(i);
+            // Release 0.4.0 forwards the subject first.
+            if (other.scheme().equals(SanAuthProvider.SCHEME)
+                    && (i < subject || other.id().startsWith(SPIFFE))) {
+                return true;
+            }
+        }
+        return "".equals(identity.id());
     }
 
     @Override

@@ -52,4 +52,37 @@ class CertificateIdentitiesTest {
                                 .identities(new ClientCertificate("CN=root", List.of("DNS:a"))))
                 .containsExactly(Acls.SUPER, new Id("x509", "CN=root"), new Id("san", "a"));
     }
+
+    private static List<Id> withSharedSubject(String pattern, String name) {
+        return new X509AuthProvider("", pattern)
+                .identities(new ClientCertificate("O=SPIRE,C=US", List.of(name)));
+    }
+
+    @Test
+    void workloadsWithOneSubjectDoNotShareWhatTheyCreate() {
+        for (String pattern : List.of("URI:spiffe://org/.*", "URI:.*/(.*)")) {
+            List<Id> pay = withSharedSubject(pattern, "URI:spiffe://org/pay");
+            List<Acl> acl = acls.normalize(CREATOR, pay);
+            assertThat(acls.allows(acl, Acl.READ, pay)).isTrue();
+            assertThat(
+                            acls.allows(
+                                    acl,
+                                    Acl.READ,
+                                    withSharedSubject(pattern, "URI:spiffe://org/shop")))
+                    .isFalse();
+        }
+        List<Id> ofOlderServer =
+                List.of(new Id("x509", "O=SPIRE,C=US"), new Id("san", "spiffe://org/pay"));
+        assertThat(acls.normalize(CREATOR, ofOlderServer))
+                .containsExactly(new Acl(Acl.ALL, ofOlderServer.getLast()));
+    }
+
+    @Test
+    void otherCreatorsKeepTheirSubject() {
+        Acl subject = new Acl(Acl.ALL, new Id("x509", "O=SPIRE,C=US"));
+        assertThat(acls.normalize(CREATOR, withSharedSubject("DNS:.*", "DNS:pay")))
+                .contains(subject);
+        assertThat(acls.normalize(CREATOR, withSharedSubject("", "URI:spiffe://org/pay")))
+                .contains(subject);
+    }
 }
