@@ -69,7 +69,10 @@ final class AccessRulesTest {
     }
 
     private Client login(Members.One server, String user) {
-        Client client = members.connect(server);
+        return login(members.connect(server), user);
+    }
+
+    private static Client login(Client client, String user) {
         client.request(
                 -4,
                 OpCode.AUTH,
@@ -216,6 +219,109 @@ final class AccessRulesTest {
         stranger.setData(1, "/a/b", "late");
         stranger.getData(2, "/a/b", false);
         assertThat(errors(stranger)).containsExactly(NOAUTH, NOAUTH);
+    }
+
+    private List<ErrorCode> walk(String path) {
+        for (OpCode op :
+                List.of(
+                        OpCode.EXISTS,
+                        OpCode.GET_CHILDREN,
+                        OpCode.GET_ACL,
+                        OpCode.GET_DATA,
+                        OpCode.SET_DATA)) {
+            stranger.request(1, op, record(op, path));
+        }
+        return errors(stranger);
+    }
+
+    private void watchWithClosedAcl() {
+        admin.request(
+                1,
+                OpCode.SET_ACL,
+                out -> {
+                    Acl.writeList(out.writeString(StoredAccess.PATH), StoredAccess.ACL);
+                    out.writeInt(-1);
+                });
+        assertThat(errors(admin)).containsExactly(OK);
+        store(StoredAccess.NONE.watching(1));
+    }
+
+    @Test
+    void aWalkPassesTheZnodeButReadsNoRules() {
+        watchWithClosedAcl();
+        assertThat(walk(StoredAccess.PATH)).containsExactly(OK, OK, OK, OK, NOAUTH);
+        store(StoredAccess.NONE.rehearsing(Optional.of(RULES)));
+        assertThat(walk(StoredAccess.PATH)).containsExactly(OK, OK, OK, NOAUTH, NOAUTH);
+        store(confirmed());
+        assertThat(walk(StoredAccess.PATH)).containsOnly(NOAUTH);
+    }
+
+    @Test
+    void aReadBehindAWriteDoesNotSeeRulesThatCameMeanwhile() {
+        watchWithClosedAcl();
+        login(members.leader(), "admin")
+                .setData(
+                        1,
+                        StoredAccess.PATH,
+                        StoredAccess.NONE.rehearsing(Optional.of(RULES)).text());
+        stranger.setData(1, "/a", "");
+        stranger.getData(2, StoredAccess.PATH, false);
+        assertThat(errors(stranger)).containsExactly(OK, NOAUTH);
+    }
+
+    @Test
+    void aClientWithoutABlockCannotTakeOverOrCloseASession() {
+        store(confirmed());
+        for (Members.One server :
+                List.of(members.leader(), members.follower(), members.followers().getLast())) {
+            Client other = login(members.connect(server, ann, 30_000), "eve");
+            assertThat(sendAll(other, "/a/b/c")).containsOnly(NOAUTH);
+            other.request(1, OpCode.CLOSE_SESSION, _ -> {});
+            assertThat(errors(other)).containsExactly(NOAUTH);
+            ann.setData(1, "/a/b", "still mine");
+            assertThat(errors(ann)).containsExactly(OK);
+        }
+    }
+
+    @Test
+    void theOwnerMayPingAndRestoreWatchesBeforeItsLogin() {
+        store(confirmed());
+        Client back = members.connect(members.followers().getLast(), ann, 30_000);
+        back.request(-2, OpCode.PING, _ -> {});
+        SetWatches watches =
+                new SetWatches(0, List.of(), List.of("/a/b/new"), List.of(), List.of(), List.of());
+        back.request(-8, OpCode.SET_WATCHES, out -> watches.write(out, OpCode.SET_WATCHES));
+        assertThat(errors(back)).containsExactly(OK, OK);
+        login(back, "ann").create(1, "/a/b/new", "");
+        members.settle();
+        assertThat(back.xids()).containsExactly(-1, 1);
+        assertThat(back.connection.sessionId()).isEqualTo(ann.sessionId);
+    }
+
+    @Test
+    void aClientThatATrialHasForgottenGetsItsSessionWhenTheTrialEnds() {
+        store(StoredAccess.NONE.trying(RULES, 60_000));
+        Client back = members.connect(members.leader(), stranger, 30_000);
+        store(StoredAccess.NONE);
+        back.setData(1, "/a", "");
+        assertThat(errors(back)).containsExactly(OK);
+    }
+
+    @Test
+    void noLateReplyLetsAClientTrustASessionThatItDoesNotRenew() {
+        store(confirmed());
+        Client back = members.connect(members.leader(), stranger, 30_000);
+        members.pass(8_000);
+        back.request(-2, OpCode.PING, _ -> {});
+        assertThat(errors(back)).isEmpty();
+        assertThat(back.connection.isOpen()).isFalse();
+    }
+
+    @Test
+    void rulesForOneSubtreeLetEveryClientReturn() {
+        store(StoredAccess.NONE.trying("protect /a/b", 1).confirming());
+        Client back = members.connect(members.leader(), stranger, 30_000);
+        assertThat(back.connection.sessionId()).isEqualTo(stranger.sessionId);
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import zabra.protocol.Id;
+import zabra.protocol.Paths;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
@@ -37,7 +38,7 @@ public final class AccessControl {
     private final Map<String, Long> refusedByBlock = new TreeMap<>(Map.of(NO_BLOCK, 0L));
     private final List<Runnable> changeTasks = new CopyOnWriteArrayList<>();
     private final LongAdder wouldRefuse = new LongAdder();
-    private volatile AccessState state = AccessState.none();
+    private volatile AccessState state = AccessState.none(new Refusals());
     private volatile Predicate<List<Id>> administrators = ids -> ids.contains(Acls.SUPER);
     private volatile Listener listener = (_, _) -> {};
     private volatile long wallMillis;
@@ -107,7 +108,7 @@ public final class AccessControl {
         if (tree.find(StoredAccess.PATH, znode)) {
             state = read(znode, before, monotonicMillis);
         } else if (before.change().version() >= 0) {
-            state = AccessState.none();
+            state = AccessState.none(before.refused());
         } else {
             return;
         }
@@ -223,5 +224,17 @@ public final class AccessControl {
     /** Whether enforced rules apply to this client. */
     public boolean restricts(List<Id> identities) {
         return state.enforced() != null && !administrators.test(identities);
+    }
+
+    /**
+     * Session passwords are not secret. So under {@code protect /}, a client needs a block to
+     * return to a session.
+     */
+    public boolean mayResumeSession(List<Id> identities) {
+        Rules rules = state.enforced();
+        return rules == null
+                || !rules.protectedPaths().contains(Paths.ROOT)
+                || administrators.test(identities)
+                || rules.blocksOf(identities).length > 0;
     }
 }

@@ -31,14 +31,15 @@ public record AccessState(
      */
     public record Change(int version, long zxid, long wallMillis, long seenMillis) {}
 
-    static AccessState none() {
+    /** The state without the znode. The refusals of earlier rules stay in their list. */
+    static AccessState none(Refusals refused) {
         return new AccessState(
                 StoredAccess.NONE,
                 new Change(-1, -1, 0, 0),
                 null,
                 null,
                 null,
-                new Refusals(),
+                refused,
                 new Refusals(),
                 "");
     }

@@ -45,9 +45,14 @@ final class AccessGate {
         if (!access.isCurrent()) {
             return check(xid, request, route);
         }
+        return refuse(xid, request);
+    }
+
+    /** Answers with NoAuth, and counts what the rules refuse of the request. */
+    Verdict refuse(int xid, RequestClass request) {
         Verdict verdict = connection.dispatcher.refuse(xid, ErrorCode.NOAUTH);
         if (verdict == Verdict.ANSWERED) {
-            access.refused(request);
+            connection.handle.access(control, connection.identities()).refused(request);
         }
         return verdict;
     }

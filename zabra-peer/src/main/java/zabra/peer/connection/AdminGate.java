@@ -3,8 +3,10 @@ package zabra.peer.connection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.peer.access.AccessState;
 import zabra.peer.access.StoredAccess;
 import zabra.peer.connection.RequestDispatcher.Verdict;
+import zabra.peer.exchange.SharedState;
 import zabra.peer.load.RequestClass;
 import zabra.peer.port.AdminRequests;
 import zabra.peer.tenant.LimitText;
@@ -15,6 +17,7 @@ import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.Stat;
+import zabra.tree.ZnodeView;
 import zabra.tree.acl.Acls;
 
 /**
@@ -73,6 +76,11 @@ final class AdminGate {
         }
         boolean report = request.partsIn(REPORTS) > 0;
         OpCode op = request.op();
+        if (!overridesAcls && walksAccess(request)) {
+            // A read that waits in the replica could see later rules.
+            overridesAcls = true;
+            return connection.dispatcher.mayAnswerNow() ? Verdict.PASS : Verdict.WAIT;
+        }
         if (isForEverybody(op) || (!report && settingsIn(request) == 0)) {
             return Verdict.PASS;
         }
@@ -94,6 +102,30 @@ final class AdminGate {
         }
         writeAnswer(xid);
         return Verdict.ANSWERED;
+    }
+
+    /**
+     * Whether the request reads something of the rules' znodes that is no secret. Their ACL allows
+     * nothing, for servers without this gate, and would end each walk of the tree.
+     */
+    private boolean walksAccess(RequestClass request) {
+        OpCode op = request.op();
+        if (request.partsIn(ACCESS) == 0
+                || op == OpCode.SYNC
+                || !(isForEverybody(op) || op == OpCode.GET_DATA)) {
+            return false;
+        }
+        scheduler.state.lockForRead();
+        SharedState shared = scheduler.context.shared;
+        AccessState state = shared.access().state();
+        ZnodeView znode = new ZnodeView();
+        String path = request.path(0, Integer.MAX_VALUE);
+        return connection.isOpen()
+                && (path.equals(StoredAccess.PATH) || path.equals(StoredAccess.CHILD))
+                && shared.tree().find(path, znode)
+                && znode.acl().equals(StoredAccess.ACL)
+                && (op != OpCode.GET_DATA
+                        || (state.problem().isEmpty() && !state.stored().hasRules()));
     }
 
     /** Everybody may see that limits exist, so that tools can walk the tree. */

@@ -136,6 +136,9 @@ final class RequestDispatcher implements FrameInput.Owner {
             return true;
         }
         Route route = Route.of(op);
+        if (lacksBlock(route) && !connection.handshake.answersWithoutSession()) {
+            return false;
+        }
         if (!connection.turn.take(op, route, length)) {
             flow.pause();
             connection.place.flushSoon();
@@ -166,11 +169,28 @@ final class RequestDispatcher implements FrameInput.Owner {
         return true;
     }
 
+    /**
+     * Whether a returning client, which the access rules keep from its session, does something else
+     * than log in.
+     */
+    private boolean lacksBlock(Route route) {
+        return connection.state() == ConnectionState.LOGIN
+                && login.isEnough()
+                && route != Route.AUTH
+                && route != Route.SASL;
+    }
+
     /** Classifies the request at which the lane's reader stands, and decides whether it may run. */
     private Verdict check(int xid, OpCode op, Route route) {
         RequestClass request = lane.request;
         request.read(op);
         admin.inspect(request);
+        // A client may restore its watches before it logs in. The rules check each event.
+        if (lacksBlock(route)
+                && route != Route.PING
+                && op.effect() != Effect.Read.RESTORES_WATCHES) {
+            return access.refuse(xid, request);
+        }
         Verdict verdict =
                 admission.hasLimits()
                         ? admission.check(xid, request, admin.isPrivileged(request))

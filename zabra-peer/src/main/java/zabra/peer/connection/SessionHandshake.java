@@ -10,9 +10,9 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
 
 /**
- * Takes a connection from its ConnectRequest to an open session. If the server requires a login, a
- * returning client gets its session in two steps, one before the login and one after it. Lane
- * thread only.
+ * Takes a connection from its ConnectRequest to an open session. If the server requires a login, or
+ * the access rules have no block for it yet, a returning client gets its session in two steps, one
+ * before the login and one after it. Lane thread only.
  */
 final class SessionHandshake {
     /** The heap that an idle connection takes, without and with TLS. */
@@ -27,6 +27,9 @@ final class SessionHandshake {
 
     /** The request of a returning client until it has logged in; otherwise null. */
     private ConnectRequest returning;
+
+    /** The monotonic time at which that request came. */
+    private long returnedMillis;
 
     SessionHandshake(ClientConnection connection, ConnectionContext context, Transport transport) {
         this.connection = connection;
@@ -60,16 +63,42 @@ final class SessionHandshake {
         if (request.sessionId() == 0) {
             connection.handle.limits().setNewSession(context.shared.limits().current());
         }
-        returning = request.sessionId() != 0 && !connection.login.isEnough() ? request : null;
+        returning = request.sessionId() != 0 && !mayResume() ? request : null;
+        returnedMillis = context.clock.monotonicMillis();
         open(request, returning == null ? OpenStep.WHOLE : OpenStep.BEFORE_LOGIN);
     }
 
     /** An authentication packet or a SASL token was answered. */
     void loginAnswered() {
-        if (returning != null && connection.login.isEnough()) {
+        if (returning != null && mayResume()) {
             open(returning, OpenStep.AFTER_LOGIN);
             returning = null;
         }
+    }
+
+    private boolean mayResume() {
+        return connection.login.isEnough()
+                && context.shared.access().mayResumeSession(connection.identities());
+    }
+
+    /**
+     * A returning client has sent a request or a ping, although it had no block. Returns whether
+     * the server may answer without the session. Otherwise the connection pauses or ends.
+     */
+    boolean answersWithoutSession() {
+        if (mayResume()) {
+            // The rules have changed.
+            loginAnswered();
+            return false;
+        }
+        // A client trusts its session for two thirds of the timeout after a reply. Only the
+        // ConnectRequest has renewed this session, so the client must send another one.
+        if (context.clock.monotonicMillis() - returnedMillis
+                > context.clampTimeout(returning.timeoutMillis()) / 4) {
+            connection.close(CloseReason.LAST_REPLY);
+            return false;
+        }
+        return true;
     }
 
     private void open(ConnectRequest request, OpenStep step) {

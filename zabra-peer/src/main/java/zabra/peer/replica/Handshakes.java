@@ -1,6 +1,7 @@
 package zabra.peer.replica;
 
 import java.util.ArrayDeque;
+import zabra.peer.access.AccessControl;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OpenStep;
 import zabra.peer.exchange.ReplicaMessage;
@@ -34,6 +35,7 @@ final class Handshakes {
     private final OwnWrites own;
     private final LeaderLink leader;
     private final DataTree tree;
+    private final AccessControl access;
     private final Account sessionBytes;
     private final PeerEvents events;
     private final int tickMillis;
@@ -59,6 +61,7 @@ final class Handshakes {
         this.own = own;
         this.leader = leader;
         this.tree = parts.tree();
+        this.access = parts.shared().access();
         this.sessionBytes = parts.memory().budget().of(MemoryKind.SESSIONS);
         this.events = parts.ports().events();
         this.tickMillis = options.tickMillis();
@@ -111,6 +114,11 @@ final class Handshakes {
         } else if (!isNew && (connection.isGone() || connection.isAborted())) {
             // It must not take the session from a connection that the client has made since.
             return;
+        } else if (!isNew
+                && open.step() != OpenStep.BEFORE_LOGIN
+                && !access.mayResumeSession(connection.identities())) {
+            // The lane has decided under older rules.
+            connection.abort();
         } else if (isNew && sessionBytes.isFull()) {
             events.limitReached(Limit.SESSIONS, connection.remoteAddress());
             connection.abort();
@@ -147,7 +155,11 @@ final class Handshakes {
         if (open.readOnly()
                 && (isNew || (sessions.isLocal(open.sessionId()) && isPasswordRight(open)))) {
             long sessionId = isNew ? sessions.nextId() : open.sessionId();
-            sessions.attach(sessionId, true, open);
+            if (open.step() == OpenStep.BEFORE_LOGIN) {
+                sessions.touch(sessionId, true);
+            } else {
+                sessions.attach(sessionId, true, open);
+            }
             pending.answer(open, sessionId, true);
         } else {
             open.connection().abort();

@@ -74,12 +74,12 @@ public final class AccessAdmin {
     }
 
     public Change forget() throws IOException, InterruptedException {
-        return change(old -> withoutTrial(old).watching(0));
+        return tidy(change(old -> withoutTrial(old).watching(0)));
     }
 
     /** Empty rules end the rehearsal. */
     public Change rehearse(Optional<String> rules) throws IOException, InterruptedException {
-        return change(old -> withoutTrial(old).rehearsing(rules));
+        return tidy(change(old -> withoutTrial(old).rehearsing(rules)));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class AccessAdmin {
 
     /** Removes the rules in force. It also replaces a znode that cannot be read. */
     public Change off() throws IOException, InterruptedException {
-        return change(StoredAccess::withoutRules, true);
+        return tidy(change(StoredAccess::withoutRules, true));
     }
 
     /** Any other change would make the trial last longer. */
@@ -229,6 +229,43 @@ public final class AccessAdmin {
                             + line.show(),
                     e);
         }
+    }
+
+    /**
+     * Deletes the znode if it holds nothing. After a rollback to ZooKeeper, no ordinary client
+     * could.
+     */
+    private Change tidy(Change change) throws IOException, InterruptedException {
+        if (!change.now().equals(StoredAccess.NONE)) {
+            return change;
+        }
+        ZabraClient client = servers.session();
+        try {
+            Znode znode = client.get(StoredAccess.PATH).await();
+            if (text(znode).equals(StoredAccess.NONE.text())) {
+                Operation delete = new Operation.Delete(StoredAccess.PATH, znode.stat().version());
+                client.multi(
+                                znode.stat().numChildren() == 0
+                                        ? List.of(delete)
+                                        : List.of(
+                                                new Operation.Delete(StoredAccess.CHILD, -1),
+                                                delete))
+                        .await();
+            }
+        } catch (ClientException e) {
+            // With these errors, the znode is gone or holds something.
+            if (!Set.of(ErrorCode.NONODE, ErrorCode.BADVERSION, ErrorCode.NOTEMPTY)
+                    .contains(e.code())) {
+                throw new IOException(
+                        "the change is stored, but "
+                                + StoredAccess.PATH
+                                + " may remain: "
+                                + e.getMessage()
+                                + ". Run the command again",
+                        e);
+            }
+        }
+        return change;
     }
 
     private static Operation create(String path, byte[] data) {
