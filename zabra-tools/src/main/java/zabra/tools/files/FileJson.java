@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import zabra.json.JsonObject;
+import zabra.peer.access.StoredAccess;
 import zabra.protocol.Acl;
 import zabra.tools.text.AclLetters;
 
@@ -32,5 +33,15 @@ public final class FileJson {
 
     private static String entry(Acl acl) {
         return acl.id().scheme() + ":" + acl.id().id() + ":" + AclLetters.of(acl.perms());
+    }
+
+    /** The data of a znode as a dump shows it: access rules lose their password hashes. */
+    static byte[] shown(String path, byte[] data) {
+        if (!path.equals(StoredAccess.PATH)) {
+            return data;
+        }
+        return new String(data, StandardCharsets.ISO_8859_1)
+                .replaceAll("(digest:[^:\\n]*+:)[A-Za-z0-9+/]{20,}=*", "$1x")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -43,7 +43,11 @@ final class SnapshotJson extends EmptyVisitor {
         if (record.dataLength >= 0) {
             int begin = record.dataOffset;
             FileJson.data(
-                    json, Arrays.copyOfRange(record.dataBytes, begin, begin + record.dataLength));
+                    json,
+                    FileJson.shown(
+                            record.path(),
+                            Arrays.copyOfRange(
+                                    record.dataBytes, begin, begin + record.dataLength)));
         }
         FileJson.acl(json, acls.getOrDefault(record.aclKey, List.of()));
         json.put("czxid", Zxid.toString(record.czxid));

@@ -59,7 +59,10 @@ final class SnapshotText extends EmptyVisitor {
                                     record.dataBytes,
                                     record.dataOffset,
                                     record.dataOffset + length);
-            out.println("  data = " + Base64.getEncoder().encodeToString(bytes));
+            out.println(
+                    "  data = "
+                            + Base64.getEncoder()
+                                    .encodeToString(FileJson.shown(record.path(), bytes)));
         } else {
             out.println("  dataLength = " + length);
         }

@@ -70,7 +70,7 @@ public final class TxnText {
             case Txn.CreateTtl t ->
                     created(t.path(), t.data(), t.acl()) + t.parentCversion() + "," + t.ttlMillis();
             case Txn.Delete t -> "'" + t.path();
-            case Txn.SetData t -> t.path() + "," + text(t.data()) + "," + t.version();
+            case Txn.SetData t -> t.path() + "," + text(t.path(), t.data()) + "," + t.version();
             case Txn.SetAcl t ->
                     "'"
                             + t.path()
@@ -97,7 +97,7 @@ public final class TxnText {
     private String created(String path, Slice data, List<Acl> acl) {
         return path
                 + ","
-                + text(data)
+                + text(path, data)
                 + acl.stream()
                         .map(each -> entry(each) + "\n")
                         .collect(Collectors.joining(", ", ",[", "],"));
@@ -107,10 +107,12 @@ public final class TxnText {
         return shown.apply(acl.perms() + ",s{'" + acl.id().scheme() + ",'" + acl.id().id() + "}");
     }
 
-    private String text(Slice data) {
+    private String text(String path, Slice data) {
         return data == null
                 ? ""
-                : shown.apply(new String(data.toByteArray(), StandardCharsets.UTF_8));
+                : shown.apply(
+                        new String(
+                                FileJson.shown(path, data.toByteArray()), StandardCharsets.UTF_8));
     }
 
     /** One object on one line. */
@@ -142,7 +144,7 @@ public final class TxnText {
             case Txn.Delete t -> json.put("path", t.path());
             case Txn.SetData t -> {
                 json.put("path", t.path());
-                data(json, t.data());
+                data(json, t.path(), t.data());
                 json.put("version", t.version());
             }
             case Txn.SetAcl t -> {
@@ -165,11 +167,11 @@ public final class TxnText {
 
     private static void created(JsonObject json, String path, Slice data, List<Acl> acl) {
         json.put("path", path);
-        data(json, data);
+        data(json, path, data);
         FileJson.acl(json, acl);
     }
 
-    private static void data(JsonObject json, Slice data) {
-        FileJson.data(json, data == null ? null : data.toByteArray());
+    private static void data(JsonObject json, String path, Slice data) {
+        FileJson.data(json, data == null ? null : FileJson.shown(path, data.toByteArray()));
     }
 }
