@@ -164,6 +164,20 @@ class AccessCommandTest {
     }
 
     @Test
+    void watchingAndOwnCommandsLeaveNoTrace() throws Exception {
+        succeed("access watch ~/1.cfg");
+        assertThat(succeed("shell -s @2 ls -R /")).contains("/zookeeper/access/keep");
+        succeed("access watch --forget ~/1.cfg");
+        assertThat(succeed("shell -s @1 ls /zookeeper")).doesNotContain("access");
+
+        Files.writeString(home.resolve("rules"), "protect /");
+        succeed("access apply ~/rules ~/1.cfg");
+        assertThat(run("status ~/1.cfg").out()).contains("on trial until", "and then none");
+        assertThat(run("check ~/1.cfg").out()).contains("Access rules: 0 blocks for /");
+        assertThat(succeed("access confirm ~/1.cfg")).contains("Refused during the trial: nothing");
+    }
+
+    @Test
     void aMemberThatDoesNotAnswerPreventsEnforcing() throws Exception {
         Files.writeString(home.resolve("rules"), "protect /app1");
         servers.getFirst().close();

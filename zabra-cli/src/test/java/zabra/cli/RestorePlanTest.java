@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.peer.access.StoredAccess;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -557,5 +559,86 @@ final class RestorePlanTest {
         now += 1;
         assertThat(succeeded(restore(member("other", "/a", 4), options)))
                 .containsPattern("none, some or all of the server's writes|This discards all data");
+    }
+
+    private static final String HASH = "w4PIv8/Wzcq4qj4/MfEQ8pvUSS4=";
+    private static final StoredAccess ON_TRIAL =
+            StoredAccess.NONE.trying("[a]\nclient digest:a:" + HASH + "\nsubtree /a1 all", 600_000);
+
+    /** Transaction 6 and the following ones write the rules of the first member, in 1970. */
+    private void storeRules(StoredAccess... versions) throws IOException {
+        try (TxnLog log =
+                new TxnLog(
+                        new FileSystemDisk(one.resolve("version-2"), true),
+                        new TxnLogOptions(0, 0, false))) {
+            for (int i = 0; i < versions.length; i++) {
+                Slice data = Slice.of(versions[i].text().getBytes(StandardCharsets.UTF_8));
+                Txn txn =
+                        i == 0
+                                ? new Txn.Create(
+                                        OpCode.CREATE,
+                                        StoredAccess.PATH,
+                                        data,
+                                        StoredAccess.ACL,
+                                        false,
+                                        -1)
+                                : new Txn.SetData(OpCode.SET_DATA, StoredAccess.PATH, data, i);
+                JuteWriter out = new JuteWriter();
+                new LoggedTxn(1, 0, Zxid.of(1, 6 + i), 1_000, txn).write(out);
+                log.append(Zxid.of(1, 6 + i), Slice.of(out.toByteArray()));
+            }
+            log.sync();
+        }
+    }
+
+    @Test
+    void aRestoreAndTheWayBackSayWhichRulesWillBeInForce() throws IOException {
+        storeRules(ON_TRIAL.confirming());
+        Run plan = restore(one, "--plan", "--at", "0x100000003");
+        assertThat(plan.out()).contains("Access rules afterwards: none.");
+        assertThat(plan.err())
+                .contains("removes the present access rules (1 block for /)", "--keep-rules");
+        Run back = goBack(one, succeeded(type(one, plan.out())));
+        assertThat(back.out()).contains("Access rules afterwards: 1 block for /.");
+        assertThat(back.err()).contains("brings back access rules");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0x100000003", "0x100000006"})
+    void keptRulesReplaceThoseOfTheSourceAndTheirTrialEndsOnTime(String moment) throws IOException {
+        storeRules(StoredAccess.NONE.trying("protect /old", 1).confirming(), ON_TRIAL);
+        String plan = succeeded(restore(one, "--plan", "--at", moment, "--keep-rules"));
+        succeeded(type(one, plan));
+        succeeded(type(one, plan));
+        assertThat(state(one))
+                .contains("1 block for /, on trial until 1970-01-01T00:10:01Z, and then none");
+    }
+
+    @Test
+    void aServerWithOtherRulesOrWithoutDataCannotKeepThoseOfThePlan() throws IOException {
+        storeRules(ON_TRIAL.confirming());
+        String plan = succeeded(restore(one, "--plan", "--at", "0x100000003", "--keep-rules"));
+        assertThat(refused(type(two, plan))).contains("other access rules than the plan");
+        assertThat(
+                        refused(
+                                restore(
+                                        home.resolve("new"),
+                                        "--create",
+                                        "--from",
+                                        one.toString(),
+                                        "--keep-rules")))
+                .contains("no access rules to keep");
+    }
+
+    @Test
+    void commandsThatReadTheFilesNameTheRulesButNoHash() throws IOException {
+        storeRules(ON_TRIAL.confirming());
+        assertThat(Run.of("check", one.toString()).out())
+                .contains("Zabra will enforce", "1 block for /");
+        assertThat(Run.of("verify", one.toString()).out()).contains("Access rules: 1 block for /.");
+        String log = one.resolve("version-2/log.100000006").toString();
+        for (Run dump : List.of(Run.of("log", log), Run.of("log", log, "--json"))) {
+            assertThat(dump.out()).contains("digest:a:x").doesNotContain(HASH);
+        }
     }
 }

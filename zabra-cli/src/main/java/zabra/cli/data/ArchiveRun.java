@@ -13,6 +13,7 @@ import zabra.storage.LastWrite;
 import zabra.tools.data.Archive;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.recovery.ArchiveRestore;
+import zabra.tools.recovery.RuleChange;
 
 /** Prints a restore in the mode exact. */
 final class ArchiveRun {
@@ -63,7 +64,8 @@ final class ArchiveRun {
         clusters.end();
     }
 
-    private void review(Archive unpacked, Optional<LastWrite> replaced, LaterWrites discarded)
+    private void review(
+            Archive unpacked, Optional<LastWrite> replaced, LaterWrites discarded, RuleChange rules)
             throws IOException {
         progress.clear();
         archive = unpacked;
@@ -85,6 +87,7 @@ final class ArchiveRun {
                     .put("discarded", RestoreText.json(discarded));
         }
         report.say("The backup ends at " + RestoreText.point(archive.end()) + ".");
+        text.sayRules(rules, options.adviceOnRules(), json);
         if (options.asks()) {
             clusters.confirm(options.place() == null);
         }

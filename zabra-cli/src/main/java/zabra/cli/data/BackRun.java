@@ -32,6 +32,7 @@ record BackRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
             return;
         }
         describe(way, json);
+        text.sayRules(way.rules(), options.adviceOnRules(), json);
         if (applies) {
             text.beginReplacing();
             Optional<Path> saved = way.apply(options.replay(report));

@@ -105,6 +105,13 @@ final class RestoreOptions {
             description = "Keep the archive's sessions and zxids, or expire all sessions.")
     private Mode mode;
 
+    @Option(
+            names = "--keep-rules",
+            description =
+                    "Keep the server's present access rules instead of those of the source. All"
+                            + " sessions expire.")
+    boolean keepRules;
+
     @Option(names = "--unverified", description = SourceOptions.UNVERIFIED)
     private boolean unverified;
 
@@ -125,6 +132,11 @@ final class RestoreOptions {
         boolean chooses = from != null || until != null || epoch != null || tree != null;
         if (back != null && (chooses || mode != null || create)) {
             throw report.usage("--back takes no source, moment, epoch or mode");
+        }
+        if (keepRules && (back != null || mode == Mode.EXACT)) {
+            throw report.usage(
+                    "--keep-rules does not work with --back or --mode exact, which change nothing"
+                            + " in the data that they bring");
         }
         if (tree != null && (plan || until == null || epoch == null)) {
             throw report.usage("--tree belongs to the command that --plan prints. Copy all of it");
@@ -169,6 +181,15 @@ final class RestoreOptions {
 
     boolean asks() {
         return applies() && !yes;
+    }
+
+    /** What the user can do if this restore changes the access rules. */
+    String adviceOnRules() {
+        return applies() || goesBack() || followsPlan()
+                ? "Check the rules with zabra access when the servers serve again"
+                : "To leave the rules as they are, "
+                        + (mode == Mode.EXACT ? "replace --mode exact by" : "add")
+                        + " --keep-rules";
     }
 
     boolean followsPlan() {
@@ -218,7 +239,7 @@ final class RestoreOptions {
 
     boolean startsNewEpoch(InputStream input) throws IOException {
         return mode == null
-                ? from != null || until != null || epoch != null || isSnapshot(input)
+                ? from != null || until != null || epoch != null || keepRules || isSnapshot(input)
                 : mode == Mode.NEW_EPOCH;
     }
 
@@ -257,6 +278,9 @@ final class RestoreOptions {
         line.add(key.words().toArray());
         if (unverified) {
             line.add("--unverified");
+        }
+        if (keepRules) {
+            line.add("--keep-rules");
         }
         return line.add("--until", Zxid.toString(restored.past().point().zxid()))
                 .add("--epoch", restored.epoch(), "--tree", restored.hash())

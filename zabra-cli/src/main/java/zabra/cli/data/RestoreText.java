@@ -14,6 +14,7 @@ import zabra.storage.LastWrite;
 import zabra.storage.RestoreMark;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Point;
+import zabra.tools.recovery.RuleChange;
 import zabra.tools.recovery.ShellLine;
 
 /** The lines that all kinds of restore print. */
@@ -110,6 +111,13 @@ final class RestoreText {
                             + ". The log may hold later transactions, which only the saved copy"
                             + " keeps");
         }
+    }
+
+    /** Says which access rules will be in force. The advice follows the warning of a change. */
+    void sayRules(RuleChange rules, String advice, JsonObject json) {
+        report.say(rules.text());
+        rules.warning().ifPresent(text -> report.warn(text + ". " + advice));
+        json.put("access", rules.json());
     }
 
     void sayNothingReplaced() throws IOException {

@@ -35,7 +35,12 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
                 options.place() == null || options.plan
                         ? Optional.empty()
                         : TreeRestore.findDone(
-                                tool, options.place(), options.moment(), options.choice(), replay);
+                                tool,
+                                options.place(),
+                                options.moment(),
+                                options.choice(),
+                                options.keepRules,
+                                replay);
         if (done.isPresent()) {
             show(done.get(), new ClusterCheck(report, new Clusters(own, own)));
             return;
@@ -45,7 +50,14 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         try (Source source = options.open(input, report)) {
             clusters = new ClusterCheck(report, new Clusters(source.cluster(), own));
             clusters.begin();
-            restore = new TreeRestore(tool, source, options.moment(), options.choice(), replay);
+            restore =
+                    new TreeRestore(
+                            tool,
+                            source,
+                            options.moment(),
+                            options.choice(),
+                            options.keepRules,
+                            replay);
         }
         show(restore, clusters);
     }
@@ -62,6 +74,7 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         }
         report.say("The server gets " + tree.past() + ".");
         report.say(tree.text());
+        text.sayRules(restore.rules(), options.adviceOnRules(), json);
         String line =
                 (options.place() == null ? ", with the same standard input:\n  " : ":\n  ")
                         + command;

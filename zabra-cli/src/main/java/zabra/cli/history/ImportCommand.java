@@ -79,7 +79,9 @@ public final class ImportCommand extends Subcommand {
             Import work = new Import(client, export, name, target, merge.rules(), report::progress);
             Plan plan = merge.plan(work, servers, report);
             work.notes().forEach(report::say);
-            return merge.apply(work, plan, new JsonObject().put("notes", work.notes()), 0, report);
+            JsonObject json = new JsonObject().put("notes", work.notes());
+            merge.sayRules(connection, client, json, report);
+            return merge.apply(work, plan, json, 0, report);
         });
     }
 }

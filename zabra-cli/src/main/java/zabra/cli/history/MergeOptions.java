@@ -1,10 +1,19 @@
 package zabra.cli.history;
 
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Option;
+import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Report;
+import zabra.client.ClientException;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
 import zabra.json.JsonObject;
+import zabra.peer.access.StoredAccess;
+import zabra.peer.access.TreeRules;
+import zabra.protocol.ErrorCode;
+import zabra.tools.recovery.RuleChange;
 import zabra.tools.subtree.Merge;
 import zabra.tools.subtree.MergeRules;
 import zabra.tools.subtree.Plan;
@@ -92,6 +101,28 @@ final class MergeOptions {
             report.say("  nothing is left to write");
         }
         return plan;
+    }
+
+    /** Says which access rules cover the written znodes. No merge changes the rules. */
+    void sayRules(ConnectionOptions connection, ZabraClient client, JsonObject json, Report report)
+            throws InterruptedException {
+        Optional<TreeRules> rules =
+                connection.servers().chroot().isEmpty() ? readRules(client) : Optional.empty();
+        report.say(
+                "The access rules stay as they are"
+                        + rules.map(known -> ": " + known.describe())
+                                .orElse(". An administrator can see them with zabra access")
+                        + ".");
+        json.put("access", new RuleChange(rules, rules).json());
+    }
+
+    private static Optional<TreeRules> readRules(ZabraClient client) throws InterruptedException {
+        try {
+            Znode znode = client.get(StoredAccess.PATH).await();
+            return Optional.of(TreeRules.of(znode.data(), znode.stat().mtime()));
+        } catch (ClientException e) {
+            return e.code() == ErrorCode.NONODE ? Optional.of(TreeRules.NONE) : Optional.empty();
+        }
     }
 
     /** Returns the exit code. {@code staying} counts the deletes that an undo leaves alone. */

@@ -64,9 +64,11 @@ public final class RescueCommand extends Subcommand {
                         until == null ? Moment.END : until,
                         new Replay(unverified, report::progress, report::warn));
         rescue.plan().forEach(report::say);
+        rescue.rules().warning().ifPresent(report::warn);
         rescue.check();
         JsonObject json =
                 rescue.tree().json().put("removed", rescue.removed()).put("applied", !dryRun);
+        json.put("access", rescue.rules().json());
         rescue.damage().ifPresent(damage -> json.put("damage", damage));
         if (dryRun) {
             report.result(() -> json, () -> "Nothing was changed.");

@@ -16,6 +16,7 @@ import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 import zabra.tools.subtree.Merge;
+import zabra.tools.subtree.Plan;
 import zabra.tools.subtree.SameEnsemble;
 import zabra.tools.subtree.TakeBack;
 import zabra.tools.subtree.Undo;
@@ -119,7 +120,9 @@ public final class UndoCommand extends Subcommand {
             throws IOException, InterruptedException {
         return connection.run(client -> {
             Merge undo = work.run(client);
-            return merge.apply(undo, merge.plan(undo, servers, report), json, staying, report);
+            Plan plan = merge.plan(undo, servers, report);
+            merge.sayRules(connection, client, json, report);
+            return merge.apply(undo, plan, json, staying, report);
         });
     }
 }

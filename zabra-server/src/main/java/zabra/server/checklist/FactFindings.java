@@ -241,7 +241,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         finders.forEach((finding, some) -> {
             if (some.size() == servers.size()) {
                 merged.add(finding);
-            } else if (finding.severity() != Severity.OK) {
+            } else if (finding.severity() != Severity.OK || finding.id().equals(OpenTree.RULES)) {
                 merged.add(finding.about(Findings.names(some)));
             }
         });

@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import zabra.network.tls.ClientAuth;
 import zabra.peer.access.AccessControl;
+import zabra.peer.access.AccessState;
+import zabra.peer.access.TreeRules;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
@@ -14,6 +16,9 @@ import zabra.server.reports.Finding;
 
 /** Finds out whether everybody who reaches a client port can change the tree. */
 final class OpenTree {
+    /** The status shows this finding even if older or silent servers do not tell it. */
+    static final String RULES = "access-rules";
+
     private static final String ID = "tree-open";
 
     /** The other schemes give an identity to everybody: {@code digest} takes any password. */
@@ -23,7 +28,12 @@ final class OpenTree {
 
     static Finding check(ServerConfig config, List<Acl> root, AccessControl access) {
         if (access.keepsStrangersFromRoot()) {
-            return Finding.ok(ID, "Access rules keep strangers from writing to /.");
+            return Finding.ok(
+                    ID,
+                    "Access rules keep strangers from writing to /"
+                            + (access.state().stored().trial().isPresent()
+                                    ? ", but they are only on trial."
+                                    : "."));
         }
         if (admitsOnlyKnownClients(config)) {
             return Finding.ok(ID, "Only clients with a login or a certificate can connect.");
@@ -44,9 +54,14 @@ final class OpenTree {
                 ID, "The ACL of / keeps strangers from writing. Other ACLs were not read.");
     }
 
-    /** What may be wrong with the access rules in force. */
+    /** Which access rules are in force, and what may be wrong with them. */
     static List<Finding> ofRules(AccessControl access, Predicate<Long> isMember) {
         List<Finding> found = new ArrayList<>();
+        AccessState state = access.state();
+        if (state.enforced() != null && !access.hasUnreadableRules()) {
+            TreeRules rules = new TreeRules(state.stored().text(), state.change().wallMillis());
+            found.add(Finding.ok(RULES, "Access rules: " + rules.describe() + "."));
+        }
         for (long sid : access.ignoringServers()) {
             found.add(
                     Finding.warning(

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import zabra.peer.access.Refusals;
-import zabra.peer.access.RuleText;
-import zabra.peer.access.Rules;
-import zabra.protocol.Printable;
+import zabra.peer.access.TreeRules;
 import zabra.server.reports.AccessReports.Gap;
 import zabra.server.survey.AccessSurvey;
 import zabra.tools.text.Dates;
@@ -48,13 +46,7 @@ public final class AccessText {
 
     /** Such as {@code 3 blocks protect /}. */
     public static String describe(String text) {
-        Rules rules = RuleText.parse(text);
-        List<String> paths = rules.protectedPaths();
-        return (rules.blockCount() == 1 ? "1 block" : rules.blockCount() + " blocks")
-                + " for "
-                + (paths.size() > 3
-                        ? paths.size() + " subtrees"
-                        : Printable.line(String.join(", ", paths)));
+        return TreeRules.describe(text);
     }
 
     public static List<String> overview(

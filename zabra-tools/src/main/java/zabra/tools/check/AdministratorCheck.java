@@ -2,6 +2,8 @@ package zabra.tools.check;
 
 import java.util.List;
 import java.util.Optional;
+import zabra.peer.access.StoredAccess;
+import zabra.peer.access.TreeRules;
 import zabra.peer.tenant.LimitText;
 import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.Paths;
@@ -15,6 +17,10 @@ final class AdministratorCheck {
     private static final String ADVICE =
             "If no administrator has set them, delete that znode before the migration, or use zabra"
                     + " limit remove after it.";
+
+    private static final String RULES_ADVICE =
+            "If no administrator has set them, delete that znode before the migration, or run zabra"
+                    + " access off after it.";
 
     private AdministratorCheck() {}
 
@@ -50,5 +56,35 @@ final class AdministratorCheck {
                         + ", which any client of ZooKeeper can write. Zabra applies the limits in"
                         + " it.",
                 ADVICE);
+    }
+
+    /**
+     * @param inForce whether Zabra already serves this tree
+     */
+    static void checkRules(DataTree tree, boolean inForce, CheckReport report) {
+        TreeRules rules = TreeRules.of(tree);
+        if (rules.enforces() && inForce) {
+            report.ok("data-access", "Access rules: " + rules.describe() + ".");
+        } else if (rules.enforces()) {
+            report.warning(
+                    "data-access",
+                    "Zabra will enforce the access rules in "
+                            + StoredAccess.PATH
+                            + ", which any client of ZooKeeper can write: "
+                            + rules.describe()
+                            + ".",
+                    RULES_ADVICE);
+        }
+    }
+
+    /** A running ZooKeeper has the znode. */
+    static void foundRules(CheckReport report) {
+        report.warning(
+                "ensemble-access",
+                "There is a znode "
+                        + StoredAccess.PATH
+                        + ", which any client of ZooKeeper can write. Zabra will enforce the access"
+                        + " rules in it, and may refuse your clients.",
+                RULES_ADVICE);
     }
 }

@@ -349,6 +349,8 @@ final class DirectoryCheck {
         needs(trial.tree);
         CapacityCheck.check(trial.tree, dirs, config, report);
         AdministratorCheck.check(trial.tree, config, report);
+        AdministratorCheck.checkRules(
+                trial.tree, occupant.filter(owner -> !owner.isZooKeeper()).isPresent(), report);
         config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
     }
 

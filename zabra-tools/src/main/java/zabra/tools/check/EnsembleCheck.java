@@ -61,8 +61,11 @@ final class EnsembleCheck {
             return;
         }
         ForecastCheck.check(members, report);
-        if (serving.stream().anyMatch(one -> one.hasLimits() && !one.product().equals("Zabra"))) {
+        if (serving.stream().anyMatch(ServerProbe::hasLimits)) {
             AdministratorCheck.foundLimits(report);
+        }
+        if (serving.stream().anyMatch(ServerProbe::hasRules)) {
+            AdministratorCheck.foundRules(report);
         }
         Optional<Membership> known =
                 serving.stream().flatMap(one -> one.membership().stream()).findFirst();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import zabra.peer.access.TreeRules;
 import zabra.protocol.Zxid;
 import zabra.server.checklist.Tolerance;
 import zabra.server.config.DataDirs;
@@ -26,6 +27,7 @@ import zabra.tools.connect.Purpose;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
+import zabra.tools.data.RuleSearch;
 
 /** Runs the checks of {@code zabra check} once. It changes no file and no znode. */
 public final class Preflight {
@@ -165,11 +167,18 @@ public final class Preflight {
     public CheckReport checkBackup(Path file) {
         CheckReport backup = report.about(file);
         try {
-            backup.ok(
-                    "backup-good",
-                    "The backup is complete, up to transaction "
-                            + Zxid.toString(BackupTool.verify(file).lastZxid())
-                            + ".");
+            BackupTool.verify(
+                    file,
+                    (archive, files) ->
+                            backup.ok(
+                                    "backup-good",
+                                    "The backup is complete, up to transaction "
+                                            + Zxid.toString(archive.summary().lastZxid())
+                                            + ". Access rules: "
+                                            + RuleSearch.in(files, archive.end())
+                                                    .map(TreeRules::describe)
+                                                    .orElse("unknown")
+                                            + "."));
         } catch (StorageException e) {
             backup.blocker("backup-damaged", e.getMessage() + ".", "");
         } catch (IOException e) {

@@ -19,6 +19,7 @@ import zabra.client.ZabraClient;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.json.JsonReader;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.WordAnswer;
@@ -59,6 +60,7 @@ public final class ServerProbe {
     private boolean portClosed;
     private boolean wrongCertificate;
     private boolean hasLimits;
+    private boolean hasRules;
     private boolean refusesFacts;
     private boolean hadSession;
     private long zxid = -1;
@@ -255,7 +257,12 @@ public final class ServerProbe {
         awaitLogin(client);
         long nowMillis = System.currentTimeMillis();
         toldId = OptionalLong.of(Members.creator(client.sessionId()));
-        if (membership.isEmpty()) {
+        if (hidesFacts()
+                && client.whoAmI().await().stream().allMatch(id -> id.scheme().equals("ip"))) {
+            // The server hides its members from this address, and would count a refusal.
+            return this;
+        }
+        if (membership.isEmpty() && !(isZabra() && mode().equals("standalone"))) {
             membership = Members.read(client.get(Members.CONFIG).await());
         }
         if (purpose == Purpose.CHECK) {
@@ -268,14 +275,16 @@ public final class ServerProbe {
             if (own.find()) {
                 clockAheadMillis = OptionalLong.of(Long.parseLong(own.group(1)) - nowMillis);
             }
-            hasLimits = exists(client, LimitText.PATH);
+            hasLimits = !isZabra() && exists(client, LimitText.PATH);
+            hasRules = !isZabra() && exists(client, StoredAccess.PATH);
         }
         return this;
     }
 
-    private static void awaitLogin(ZabraClient client) throws InterruptedException {
+    private void awaitLogin(ZabraClient client) throws InterruptedException {
         try {
-            client.exists("/").await();
+            // Access rules neither refuse nor record a whoAmI. Older ZooKeepers lack that request.
+            (isZabra() ? client.whoAmI() : client.exists("/")).await();
         } catch (ClientException e) {
             // A session that access rules refuse still tells which server this is.
             if (e.code() != ErrorCode.NOAUTH) {
@@ -298,7 +307,12 @@ public final class ServerProbe {
         }
     }
 
-    /** Whether a session has found the znode of the limits. */
+    /** Whether a session with ZooKeeper has found the znode of the access rules. */
+    public boolean hasRules() {
+        return hasRules;
+    }
+
+    /** Whether a session with ZooKeeper has found the znode of the limits. */
     public boolean hasLimits() {
         return hasLimits;
     }

@@ -54,11 +54,10 @@ public final class BackupTool {
      * Restores a backup into a temporary directory, and deletes that again. The key is that of the
      * variables.
      */
-    public static Backup.Summary verify(Path file) throws IOException {
+    public static void verify(Path file, Archive.Reader reader) throws IOException {
         try (InputStream stored = Files.newInputStream(file)) {
             InputStream in = BackupKeys.of(System.getenv()).decrypted(file.toString(), stored);
-            return Archive.inspect(in, Path.of(System.getProperty("java.io.tmpdir")), (_, _) -> {})
-                    .summary();
+            Archive.inspect(in, Path.of(System.getProperty("java.io.tmpdir")), reader);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import zabra.peer.access.TreeRules;
 import zabra.recovery.Facts;
 import zabra.recovery.Install;
 import zabra.recovery.LaterWrites;
@@ -18,6 +19,7 @@ import zabra.storage.Disk;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.LastWrite;
 import zabra.storage.StoredHistory;
 
 /**
@@ -69,6 +71,12 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         return files.isPresent()
                 ? LaterWrites.in(files.get(), facts.data().lastZxid(), zxid, source)
                 : LaterWrites.NONE;
+    }
+
+    /** The server's access rules; empty if it has no data, or damaged data. */
+    public Optional<TreeRules> accessRules(Facts facts) throws IOException {
+        Optional<LastWrite> end = facts.data().last();
+        return end.isPresent() ? RuleSearch.in(files().orElseThrow(), end.get()) : Optional.empty();
     }
 
     private Optional<StoredHistory> files() throws IOException {

@@ -15,12 +15,14 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import zabra.json.JsonObject;
+import zabra.peer.access.TreeRules;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.storage.LogCursor;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.tools.backup.NewestChange;
+import zabra.tree.DataTree;
 
 /**
  * The result of reading every file of a history, and building its last tree.
@@ -36,8 +38,16 @@ public record Verification(
         Optional<Instant> completeAt,
         long transactions,
         int znodes,
+        TreeRules rules,
         List<String> problems) {
     private static final int ATTEMPTS = 5;
+
+    /** What stays of the last tree, which must leave the heap before the first tree is built. */
+    private record End(int znodes, TreeRules rules) {
+        End(DataTree tree) {
+            this(tree.znodeCount(), TreeRules.of(tree));
+        }
+    }
 
     /** Checks each history of a source. */
     public static List<Verification> of(Source source, Consumer<String> progress)
@@ -56,6 +66,7 @@ public record Verification(
                                         Optional.empty(),
                                         0,
                                         0,
+                                        TreeRules.NONE,
                                         List.of(reason))));
         return results;
     }
@@ -119,7 +130,7 @@ public record Verification(
                         reached.set(next == null ? reached.get() : next);
                     });
             Point last = history.find(Moment.END).orElseThrow();
-            int znodes = replay.load(history, last, ReplayTarget.InHeap::new).tree().znodeCount();
+            End end = new End(replay.load(history, last, ReplayTarget.InHeap::new).tree());
             Optional<Instant> completeAt = source.completeAt(history);
             if (completeAt.isEmpty() && last.timeMillis().isPresent()) {
                 completeAt = Optional.of(Instant.ofEpochMilli(last.timeMillis().getAsLong()));
@@ -130,7 +141,8 @@ public record Verification(
                     last,
                     completeAt,
                     count.get(),
-                    znodes,
+                    end.znodes(),
+                    end.rules(),
                     problems);
         } catch (StorageException e) {
             problems.add(e.getMessage());
@@ -141,6 +153,7 @@ public record Verification(
                     Optional.empty(),
                     count.get(),
                     0,
+                    TreeRules.NONE,
                     problems);
         }
     }
@@ -201,6 +214,7 @@ public record Verification(
                 .put("last", last == null ? null : last.json())
                 .put("transactions", transactions)
                 .put("znodes", znodes)
+                .put("accessRules", last == null ? null : rules.describe())
                 .put("problems", problems);
     }
 
@@ -219,6 +233,8 @@ public record Verification(
                                 + transactions
                                 + " transactions, and "
                                 + znodes
-                                + " znodes at the end.");
+                                + " znodes at the end. Access rules: "
+                                + rules.describe()
+                                + ".");
     }
 }

@@ -12,6 +12,7 @@ import zabra.storage.LastWrite;
 import zabra.storage.StoredHistory;
 import zabra.tools.data.Archive;
 import zabra.tools.data.RestoreTool;
+import zabra.tools.data.RuleSearch;
 
 /** Restores an archive with its sessions and zxids. The archive is read once, as a stream. */
 public final class ArchiveRestore {
@@ -21,7 +22,11 @@ public final class ArchiveRestore {
          * @param replaced the end of the server's data; empty if it has none
          * @throws IOException to keep the server's data
          */
-        void accept(Archive archive, Optional<LastWrite> replaced, LaterWrites discarded)
+        void accept(
+                Archive archive,
+                Optional<LastWrite> replaced,
+                LaterWrites discarded,
+                RuleChange rules)
                 throws IOException;
     }
 
@@ -62,6 +67,10 @@ public final class ArchiveRestore {
                         facts,
                         archive.summary().lastZxid(),
                         zxid -> LaterWrites.timeIn(files, zxid));
-        review.accept(archive, facts.data().last(), discarded);
+        review.accept(
+                archive,
+                facts.data().last(),
+                discarded,
+                new RuleChange(target.accessRules(facts), RuleSearch.in(files, archive.end())));
     }
 }

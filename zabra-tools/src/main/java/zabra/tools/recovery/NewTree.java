@@ -1,6 +1,8 @@
 package zabra.tools.recovery;
 
+import java.util.Optional;
 import zabra.json.JsonObject;
+import zabra.peer.access.TreeRules;
 import zabra.protocol.Zxid;
 import zabra.recovery.NewStart;
 import zabra.recovery.Plan;
@@ -22,6 +24,11 @@ public record NewTree(PastTree<DataTree> past, NewStart start) {
     /** A hash of the moment and the tree, for {@code --tree}. */
     public String hash() {
         return Rules.treeHash(start.zxid());
+    }
+
+    /** What this tree does to these rules. */
+    RuleChange replacing(Optional<TreeRules> present) {
+        return new RuleChange(present, Optional.of(TreeRules.of(start.tree())));
     }
 
     public String text() {

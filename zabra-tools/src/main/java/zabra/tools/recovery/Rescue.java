@@ -56,6 +56,7 @@ public final class Rescue {
     private final long acceptedEpoch;
     private final Optional<String> damage;
     private final LaterWrites discarded;
+    private final RuleChange rules;
 
     /**
      * Reads the server's files, and changes nothing.
@@ -109,6 +110,7 @@ public final class Rescue {
                     RefusedException.require(Rules.decide(facts, request), location, past.source());
             tree = NewTree.of(past, decided);
         }
+        rules = tree.replacing(target.accessRules(facts));
     }
 
     /** Whether the files are the result of a rescue, and the server has logged nothing since. */
@@ -116,6 +118,10 @@ public final class Rescue {
         return others.all().isEmpty()
                 && facts.data().lastZxid() == ensemble.membership().version()
                 && !facts.data().hasLog();
+    }
+
+    public RuleChange rules() {
+        return rules;
     }
 
     public NewTree tree() {
@@ -170,6 +176,7 @@ public final class Rescue {
                 "The server's last transactions count as committed, even if no client got their"
                         + " replies.");
         lines.add(tree.text());
+        lines.add(rules.text());
         lines.add(
                 file + " gets the new members, standaloneEnabled=false and reconfigEnabled=true.");
         return lines;

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import zabra.peer.access.TreeRules;
 import zabra.recovery.Decision;
 import zabra.recovery.Facts;
 import zabra.recovery.LaterWrites;
@@ -33,32 +34,61 @@ import zabra.tree.DataTree;
 
 /** Brings a stopped server to the tree of a past moment, in a new epoch. */
 public final class TreeRestore {
+    private static final String SEE_MANUAL = "See docs/recovery.md#access-rules";
+
     private final RestoreTool target;
     private final Facts facts;
     private final Plan plan;
     private final NewTree tree;
     private final LaterWrites discarded;
+    private final RuleChange rules;
 
     /** Whether an earlier run has already replaced the files. */
     private boolean done;
 
     /** Builds the new tree, and changes nothing. */
     public TreeRestore(
-            RestoreTool target, Source source, Moment moment, EpochChoice choice, Replay replay)
+            RestoreTool target,
+            Source source,
+            Moment moment,
+            EpochChoice choice,
+            boolean keepsRules,
+            Replay replay)
             throws IOException {
         this.target = target;
         facts = target.facts();
+        Optional<TreeRules> present = target.accessRules(facts);
+        if (keepsRules && present.isEmpty()) {
+            throw new IOException(
+                    "this server has no data, or damaged data, so it has no access rules to keep."
+                            + " Nothing was changed. "
+                            + SEE_MANUAL);
+        }
+        Optional<KeptRules> kept = present.filter(_ -> keepsRules).map(KeptRules::new);
         PastTree<DataTree> past;
         try {
             past = source.treeAt(moment, replay);
         } catch (MissingMomentException e) {
             throw choice instanceof EpochChoice.OfPlan ? withoutTreeOfPlan(e, moment, choice) : e;
         }
-        Request request = new Request.NewEpoch(source.facts(past), choice);
-        plan =
-                RefusedException.require(
-                        Rules.decide(facts, request), target.location(), past.source());
+        SourceFacts found = source.facts(past);
+        Decision decision =
+                Rules.decide(
+                        facts,
+                        new Request.NewEpoch(
+                                kept.map(own -> own.addTo(found)).orElse(found), choice));
+        if (keepsRules && decision instanceof Refusal.OtherTree) {
+            throw new IOException(
+                    "this server has other access rules than the plan, or "
+                            + past.source()
+                            + " has another tree. Nothing was changed. If the rules have changed"
+                            + " since the plan, make a new plan. "
+                            + SEE_MANUAL);
+        }
+        plan = RefusedException.require(decision, target.location(), past.source());
         tree = NewTree.of(past, plan);
+        kept.ifPresent(own -> own.writeTo(past.tree()));
+        rules = tree.replacing(present);
         Point end = past.point();
         discarded =
                 target.laterWrites(
@@ -87,7 +117,12 @@ public final class TreeRestore {
      * @param from the source that the user has named
      */
     public static Optional<TreeRestore> findDone(
-            RestoreTool target, String from, Moment moment, EpochChoice choice, Replay replay)
+            RestoreTool target,
+            String from,
+            Moment moment,
+            EpochChoice choice,
+            boolean keepsRules,
+            Replay replay)
             throws IOException {
         if (!isOwn(target.location(), from) || !target.facts().data().isUnusedSnapshot()) {
             return Optional.empty();
@@ -97,7 +132,7 @@ public final class TreeRestore {
             return Optional.empty();
         }
         try (Source source = Source.open(saved.get().toString(), saved.get(), null)) {
-            TreeRestore again = new TreeRestore(target, source, moment, choice, replay);
+            TreeRestore again = new TreeRestore(target, source, moment, choice, keepsRules, replay);
             again.done = again.tree.start().zxid() == again.facts.data().lastZxid();
             return Optional.of(again).filter(TreeRestore::isDone);
         } catch (IOException | StorageException anotherRestore) {
@@ -120,6 +155,10 @@ public final class TreeRestore {
 
     public boolean isDone() {
         return done;
+    }
+
+    public RuleChange rules() {
+        return rules;
     }
 
     public NewTree tree() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import zabra.peer.access.TreeRules;
 import zabra.recovery.Decision;
 import zabra.recovery.Facts;
 import zabra.recovery.Install;
@@ -17,7 +18,9 @@ import zabra.recovery.StoredData;
 import zabra.storage.Disk;
 import zabra.storage.LastWrite;
 import zabra.storage.RestoreMark;
+import zabra.storage.StoredHistory;
 import zabra.tools.data.RestoreTool;
+import zabra.tools.data.RuleSearch;
 import zabra.tools.data.SavedFiles;
 import zabra.tools.history.Moment;
 import zabra.tools.history.Replay;
@@ -86,6 +89,15 @@ public final class WayBack {
     /** The end of the server's present data. */
     public Optional<LastWrite> replaced() {
         return facts.data().last();
+    }
+
+    public RuleChange rules() throws IOException {
+        Optional<TreeRules> old = source().map(_ -> TreeRules.NONE);
+        if (end().isPresent()) {
+            Disk files = SavedFiles.open(saved).orElseThrow();
+            old = RuleSearch.in(new StoredHistory(files, files), end().get());
+        }
+        return new RuleChange(target.accessRules(facts), old);
     }
 
     /** The transactions since the restore. */

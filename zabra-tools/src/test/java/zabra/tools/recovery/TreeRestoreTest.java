@@ -36,7 +36,7 @@ final class TreeRestoreTest {
         RestoreTool tool = new RestoreTool(new DataLocation(target, null), true, true);
         try (Source source = Source.open(data.toString(), null, null)) {
             return new TreeRestore(
-                    tool, source, moment, choice, new Replay(false, _ -> {}, _ -> {}));
+                    tool, source, moment, choice, false, new Replay(false, _ -> {}, _ -> {}));
         }
     }
 

@@ -1,0 +1,91 @@
+package zabra.peer.access;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import zabra.protocol.Printable;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+
+/**
+ * The access rules of a tree, for commands that must say which rules will be in force.
+ *
+ * @param text the data of {@link StoredAccess#PATH}; empty if that znode is missing or has no
+ *     effect
+ * @param changedMillis the znode's time, at which a trial has begun
+ */
+public record TreeRules(String text, long changedMillis) {
+
+    public static final TreeRules NONE = new TreeRules("", 0);
+
+    /** From the data of a znode that is not ephemeral. */
+    public static TreeRules of(byte @Nullable [] data, long changedMillis) {
+        String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
+        return StoredAccess.isOwn(text) ? new TreeRules(text, changedMillis) : NONE;
+    }
+
+    public static TreeRules of(DataTree tree) {
+        ZnodeView znode = new ZnodeView();
+        if (!tree.find(StoredAccess.PATH, znode)
+                || znode.isEphemeral()
+                || znode.dataLength() <= 0) {
+            return NONE;
+        }
+        int from = znode.dataOffset();
+        return of(
+                Arrays.copyOfRange(znode.dataArray(), from, from + znode.dataLength()),
+                znode.mtime());
+    }
+
+    private StoredAccess stored() {
+        return text.isEmpty() ? StoredAccess.NONE : StoredAccess.parse(text);
+    }
+
+    /** Whether both refuse the same. A record or a rehearsal makes no difference. */
+    public boolean enforcesSameAs(TreeRules other) {
+        try {
+            return stored().confirmed().equals(other.stored().confirmed())
+                    && stored().trial().equals(other.stored().trial());
+        } catch (IllegalArgumentException e) {
+            return text.equals(other.text);
+        }
+    }
+
+    public boolean enforces() {
+        return !enforcesSameAs(NONE);
+    }
+
+    /** For example {@code none}, or {@code 2 blocks for /}. It names no client. */
+    public String describe() {
+        try {
+            StoredAccess stored = stored();
+            String lasting = stored.confirmed().map(TreeRules::describe).orElse("none");
+            return stored.trial()
+                    .map(trial ->
+                            describe(trial.rules())
+                                    + ", on trial until "
+                                    + Instant.ofEpochMilli(changedMillis)
+                                            .plusMillis(trial.timeoutMillis())
+                                            .truncatedTo(ChronoUnit.SECONDS)
+                                    + ", and then "
+                                    + lasting)
+                    .orElse(lasting);
+        } catch (IllegalArgumentException e) {
+            return "unreadable, so only administrators have access";
+        }
+    }
+
+    /** The same for one text of rules. */
+    public static String describe(String text) {
+        Rules rules = RuleText.parse(text);
+        List<String> paths = rules.protectedPaths();
+        return (rules.blockCount() == 1 ? "1 block" : rules.blockCount() + " blocks")
+                + " for "
+                + (paths.size() > 3
+                        ? paths.size() + " subtrees"
+                        : Printable.line(String.join(", ", paths)));
+    }
+}
