@@ -58,6 +58,7 @@ final class SharedOptionsTest {
                         home.resolve("data"),
                         "preAllocSize=64",
                         "admin.enableServer=false",
+                        "4lw.commands.whitelist=srvr,cons",
                         "enforce.auth.enabled=true",
                         "enforce.auth.schemes=digest");
         run(0, "shell" + AS_BOB + " create /secret hidden auth::cdrwa");
@@ -243,23 +244,22 @@ final class SharedOptionsTest {
         }
     }
 
-    private static boolean findsLimits(InetSocketAddress address, Connector connector) {
+    private static boolean learnsClock(InetSocketAddress address, Connector connector) {
         try (AdminClient client =
                 new AdminClient(Endpoints.of(List.of(address), connector), Purpose.CHECK)) {
-            return client.search().probes().getFirst().hasLimits();
+            return client.search().probes().getFirst().clockAheadMillis().isPresent();
         }
     }
 
-    /** Only a session finds the limits. */
+    /** This server tells its clock only in the line of a session that has logged in. */
     @Test
     void checkAsksInASessionWithTheIdentity() throws IOException {
-        run(0, "limit set some --path /some --requests 500 ~/zoo.cfg");
         InetSocketAddress address =
                 InetSocketAddress.createUnresolved("127.0.0.1", server.clientPort());
         Connector nobody = ClientSettings.read(null, null).connector();
-        assertThat(findsLimits(address, nobody)).isFalse();
+        assertThat(learnsClock(address, nobody)).isFalse();
         assertThat(
-                        findsLimits(
+                        learnsClock(
                                 address,
                                 nobody.with(List.of(new Credential("digest", "bob:secret")))))
                 .isTrue();
