@@ -256,17 +256,21 @@ final class LiveKeyProbes implements Clock {
     }
 
     /** Whether any server offers its epoch to observer 9. */
-Object strangerJoins() throws IOException {
- JuteWriter out = new JuteWriter();
- QuorumCodec.write(out, new QuorumMessage.ObserverInfo(0, LearnerInfo.of(9, 0)));
- boolean offered = false;
- for (int sid = 1; sid <= 3; sid++) {
-  try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), servers.quorumPort(sid))) { socket.getOutputStream().write(out.toByteArray()); offered |= socket.getInputStream().read() >= 0; }
- }
- return offered;
-}
+    Object strangerJoins() throws IOException {
+        JuteWriter out = new JuteWriter();
+        QuorumCodec.write(out, new QuorumMessage.ObserverInfo(0, LearnerInfo.of(9, 0)));
+        boolean offered = false;
+        for (int sid = 1; sid <= 3; sid++) {
+            try (Socket socket =
+                    new Socket(InetAddress.getLoopbackAddress(), servers.quorumPort(sid))) {
+                socket.getOutputStream().write(out.toByteArray());
+                offered |= socket.getInputStream().read() >= 0;
+            }
+        }
+        return offered;
+    }
 
-Object leads() throws Exception {
+    Object leads() throws Exception {
         return soon(() -> servers.ask(1, "srvr").contains("Mode: leader"));
     }
 

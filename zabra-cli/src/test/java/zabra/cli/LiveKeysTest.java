@@ -134,7 +134,8 @@ final class LiveKeysTest {
 
     private static Stream<Case> members() {
         return Stream.of(
-                new Case(3, "member.admit=listed", "", LiveKeyProbes::strangerJoins), new Case(3, "member.zone=north", "", LiveKeyProbes::zone),
+                new Case(3, "member.admit=listed", "", LiveKeyProbes::strangerJoins),
+                new Case(3, "member.zone=north", "", LiveKeyProbes::zone),
                 new Case(
                         3,
                         "1:member.leader=normal",

@@ -246,19 +246,20 @@ final class ReloadCommandTest {
         site.servers.start(3);
     }
 
-    @Test void anAnnouncedServerJoinsAlthoughOnlyListedServersAreAdmitted() throws Exception {
- start(3, "reconfigEnabled=true config.update=false");
- assertThat(site.servers.runLocally("status").out()).contains("[join-open]");
- assertExit(0, site.reload("member.admit=listed", "--all"));
- assertThat(site.servers.runLocally("status").out()).doesNotContain("[join-open]");
- String line = site.servers.quorumAddress(4) + ";" + site.servers.address(4);
- site.servers.lines.put(4, line);
- site.servers.launch(ServerEnvironment.system(), 4);
- assertExit(0, site.servers.runLocally("ensemble add 4=" + line + " --local"));
- assertThat(site.write(4, 1)).isEqualTo(ErrorCode.OK);
-}
+    @Test
+    void anAnnouncedServerJoinsAlthoughOnlyListedServersAreAdmitted() throws Exception {
+        start(3, "reconfigEnabled=true config.update=false");
+        assertThat(site.servers.runLocally("status").out()).contains("[join-open]");
+        assertExit(0, site.reload("member.admit=listed", "--all"));
+        assertThat(site.servers.runLocally("status").out()).doesNotContain("[join-open]");
+        String line = site.servers.quorumAddress(4) + ";" + site.servers.address(4);
+        site.servers.lines.put(4, line);
+        site.servers.launch(ServerEnvironment.system(), 4);
+        assertExit(0, site.servers.runLocally("ensemble add 4=" + line + " --local"));
+        assertThat(site.write(4, 1)).isEqualTo(ErrorCode.OK);
+    }
 
-private Run reloadLogins(String members, String own) throws IOException {
+    private Run reloadLogins(String members, String own) throws IOException {
         site.writeJaas("user_alice=secret", members, own);
         return site.reload("", "--all");
     }

@@ -39,7 +39,10 @@ final class ReloadSite implements AutoCloseable {
 
     ReloadSite(Path home, int count) throws IOException {
         this.home = home;
-        servers = new InProcessEnsemble(home, sid -> List.copyOf(settings.getOrDefault(sid, settings.get(1)).values()));
+        servers =
+                new InProcessEnsemble(
+                        home,
+                        sid -> List.copyOf(settings.getOrDefault(sid, settings.get(1)).values()));
         servers.lines.keySet().removeIf(sid -> sid > count);
         servers.lines.keySet().forEach(sid -> settings.put(sid, new LinkedHashMap<>()));
         set("forceSync=no");

@@ -24,8 +24,9 @@ import zabra.protocol.quorum.PeerAddress;
 public record MembershipRequest(String joining, String leaving, String members) {
     /**
      * A request for this version changes nothing, because no membership has it. A Zabra leader
-     * answers NewConfigNoQuorum until it has connected to each new voter, and then BadVersion.
-     * The request also announces the new members, for {@code member.admit}. Other leaders answer BadVersion at once.
+     * answers NewConfigNoQuorum until it has connected to each new voter, and then BadVersion. The
+     * request also announces the new members, for {@code member.admit}. Other leaders answer
+     * BadVersion at once.
      */
     public static final long PROBE_VERSION = Long.MAX_VALUE;
 

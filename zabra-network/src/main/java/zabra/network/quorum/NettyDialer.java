@@ -55,9 +55,14 @@ final class NettyDialer implements Dialer {
         new Attempt(isNumeric(name) ? null : name, addresses, outcome).start();
     }
 
-    @Override public boolean hasAddress(String host, String address) { return !address.isEmpty() && resolver.hasAddress(host, InetAddress.ofLiteral(address.replaceFirst("%.*", ""))); }
+    @Override
+    public boolean hasAddress(String host, String address) {
+        return !address.isEmpty()
+                && resolver.hasAddress(
+                        host, InetAddress.ofLiteral(address.replaceFirst("%.*", "")));
+    }
 
-private static boolean isNumeric(String host) {
+    private static boolean isNumeric(String host) {
         return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
     }
 

@@ -160,12 +160,17 @@ public final class QuorumNetwork {
     }
 
     /** See {@link ServerConnections#admitOnlyListed}. */
-public void admitOnlyListed(boolean listedOnly) { loop.execute(() -> connections.admitOnlyListed(listedOnly)); }
+    public void admitOnlyListed(boolean listedOnly) {
+        loop.execute(() -> connections.admitOnlyListed(listedOnly));
+    }
 
-/** See {@link ServerConnections#hasSeenAddressOf}. */
-public CompletableFuture<Boolean> hasSeenAddressOf(long member) { return CompletableFuture.supplyAsync(() -> connections.hasSeenAddressOf(member), loop::execute); }
+    /** See {@link ServerConnections#hasSeenAddressOf}. */
+    public CompletableFuture<Boolean> hasSeenAddressOf(long member) {
+        return CompletableFuture.supplyAsync(
+                () -> connections.hasSeenAddressOf(member), loop::execute);
+    }
 
-/** Listens on these addresses, where port 0 means any. */
+    /** Listens on these addresses, where port 0 means any. */
     void start(EnsembleInbox inbox, List<PeerAddress> election, List<PeerAddress> quorum)
             throws QuorumBindException {
         connections.open(inbox);

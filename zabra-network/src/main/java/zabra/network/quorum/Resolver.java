@@ -31,11 +31,11 @@ final class Resolver {
     private final HostNames names;
     private final Map<String, List<Consumer<InetAddress[]>>> waiting = new HashMap<>();
     private final Set<String> unresolved = new HashSet<>();
-    
-/** The last addresses of the members, and of servers that an operator has announced. */
-private final Map<String, List<InetAddress>> known = new HashMap<>();
 
-private final ExecutorService threads =
+    /** The last addresses of the members, and of servers that an operator has announced. */
+    private final Map<String, List<InetAddress>> known = new HashMap<>();
+
+    private final ExecutorService threads =
             Executors.newCachedThreadPool(
                     Thread.ofPlatform().daemon().name("zabra-resolver-", 0).factory());
 
@@ -65,22 +65,38 @@ private final ExecutorService threads =
      */
     void keepFresh(Supplier<Collection<String>> hosts) {
         if (!threads.isShutdown()) {
-            known.keySet().retainAll(hosts.get()); hosts.get().forEach(this::refresh);
+            known.keySet().retainAll(hosts.get());
+            hosts.get().forEach(this::refresh);
             loop.after(REFRESH_MILLIS, () -> keepFresh(hosts));
         }
     }
 
     /** Uses the last answer. If that answer lacks the address, it asks again for the next call. */
-boolean hasAddress(String host, InetAddress address) {
- // A connection to any loopback address comes from 127.0.0.1.
- boolean found = known.getOrDefault(host, List.of()).stream().anyMatch(each -> each.equals(address) || (each.isLoopbackAddress() && address.isLoopbackAddress()));
- if (!found && !waiting.containsKey(host)) { refresh(host); }
- return found;
-}
+    boolean hasAddress(String host, InetAddress address) {
+        // A connection to any loopback address comes from 127.0.0.1.
+        boolean found =
+                known.getOrDefault(host, List.of()).stream()
+                        .anyMatch(each ->
+                                each.equals(address)
+                                        || (each.isLoopbackAddress()
+                                                && address.isLoopbackAddress()));
+        if (!found && !waiting.containsKey(host)) {
+            refresh(host);
+        }
+        return found;
+    }
 
-private void refresh(String host) { resolve(host, found -> { if (found.length > 0) { known.put(host, List.of(found)); } }); }
+    private void refresh(String host) {
+        resolve(
+                host,
+                found -> {
+                    if (found.length > 0) {
+                        known.put(host, List.of(found));
+                    }
+                });
+    }
 
-private void ask(String host) {
+    private void ask(String host) {
         InetAddress[] addresses;
         try {
             addresses = names.addresses(host);

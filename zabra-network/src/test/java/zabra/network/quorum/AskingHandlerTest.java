@@ -30,7 +30,8 @@ final class AskingHandlerTest {
         return new EmbeddedChannel(
                 new AskingHandler(
                         election,
-                        demands,
+                        () -> demands,
+                        () -> {},
                         new AuthSteps(Runnable::run, () -> new ScriptedExchange(script)),
                         refusals::add));
     }

@@ -97,6 +97,9 @@ public interface EnsemblePort {
         return Optional.empty();
     }
 
-/** Lets a future member join within the next minute, in spite of {@code member.admit}. Any thread. */
-default void announce(Member server) {}
+    /**
+     * Lets a future member join within the next minute, in spite of {@code member.admit}. Any
+     * thread.
+     */
+    default void announce(Member server) {}
 }

@@ -35,6 +35,8 @@ public interface Dialer {
         void failed(String problem);
     }
 
-/** Whether a host has this numeric address, as far as that is known without waiting. */
-default boolean hasAddress(String host, String address) { return host.equals(address); }
+    /** Whether a host has this numeric address, as far as that is known without waiting. */
+    default boolean hasAddress(String host, String address) {
+        return host.equals(address);
+    }
 }

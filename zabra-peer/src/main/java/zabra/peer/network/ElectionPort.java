@@ -106,8 +106,12 @@ final class ElectionPort {
             refuse(wire, "no other server in the configuration has the number " + from);
             return null;
         }
-        if (isImpostor(from, wire.remoteHost())) { wire.close(); return null; }
-ElectionConnection connection = bySid.get(from); if (connection == null) {
+        if (isImpostor(from, wire.remoteHost())) {
+            wire.close();
+            return null;
+        }
+        ElectionConnection connection = bySid.get(from);
+        if (connection == null) {
             if (!isMember(from) && unknownCount() >= options.unknownServersMax()) {
                 refuse(wire, "too many servers that are not in the configuration");
                 return null;
@@ -174,11 +178,22 @@ ElectionConnection connection = bySid.get(from); if (connection == null) {
         wire.close();
     }
 
-    private boolean isImpostor(long other, String address) { return isMember(other) && !connections.gate().admits(other, address); }
+    private boolean isImpostor(long other, String address) {
+        return isMember(other) && !connections.gate().admits(other, address);
+    }
 
-void closeUnlisted() { List.copyOf(bySid.values()).stream().filter(each -> !each.remoteHost().isEmpty() && isImpostor(each.sid(), each.remoteHost())).forEach(ElectionConnection::stop); }
+    void closeUnlisted() {
+        List.copyOf(bySid.values()).stream()
+                .filter(each ->
+                        !each.remoteHost().isEmpty() && isImpostor(each.sid(), each.remoteHost()))
+                .forEach(ElectionConnection::stop);
+    }
 
-void vote(long from, Notification notification) { if (connections.gate().takesVote(from, notification)) { connections.inbox().vote(from, notification); } }
+    void vote(long from, Notification notification) {
+        if (connections.gate().takesVote(from, notification)) {
+            connections.inbox().vote(from, notification);
+        }
+    }
 
     void leaseMessage(long from, LeaseMessage message) {
         connections.inbox().leaseMessage(from, message);

@@ -13,73 +13,127 @@ import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.Notification;
 
 /**
- * With {@code member.admit=listed}, admits only members and announced servers, and only from the addresses of their lines. Loop only.
+ * With {@code member.admit=listed}, admits only members and announced servers, and only from the
+ * addresses of their lines. Loop only.
  */
 final class JoinGate {
- private static final int ENTRIES_MAX = 256;
- private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int ENTRIES_MAX = 256;
+    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
- private record Announced(Member server, long nanos) {}
+    private record Announced(Member server, long nanos) {}
 
- private final Supplier<Membership> membership;
- private final NetworkPorts ports;
- private final LinkedHashMap<Long, Announced> announced = new LinkedHashMap<>();
+    private final Supplier<Membership> membership;
+    private final NetworkPorts ports;
+    private final LinkedHashMap<Long, Announced> announced = new LinkedHashMap<>();
 
- /** The addresses from which somebody has connected, the latest last. */
- private final LinkedHashSet<String> callers = new LinkedHashSet<>();
+    /** The addresses from which somebody has connected, the latest last. */
+    private final LinkedHashSet<String> callers = new LinkedHashSet<>();
 
- /** A refused server tries again at once, so each refusal is logged once a minute. */
- private final Set<String> logged = new HashSet<>();
+    /** A refused server tries again at once, so each refusal is logged once a minute. */
+    private final Set<String> logged = new HashSet<>();
 
- private boolean listedOnly;
+    private boolean listedOnly;
 
- JoinGate(Supplier<Membership> membership, NetworkPorts ports) { this.membership = membership; this.ports = ports; }
+    JoinGate(Supplier<Membership> membership, NetworkPorts ports) {
+        this.membership = membership;
+        this.ports = ports;
+    }
 
- /** Returns whether the gate has become stricter. */
- boolean setListedOnly(boolean next) { boolean stricter = next && !listedOnly; listedOnly = next; return stricter; }
+    /** Returns whether the gate has become stricter. */
+    boolean setListedOnly(boolean next) {
+        boolean stricter = next && !listedOnly;
+        listedOnly = next;
+        return stricter;
+    }
 
- /** Admits a future member for a minute. */
- void announce(Member server) {
-  announced.putLast(server.sid(), new Announced(server, ports.loop().nanos()));
-  if (announced.size() > ENTRIES_MAX) { announced.pollFirstEntry(); }
- }
+    /** Admits a future member for a minute. */
+    void announce(Member server) {
+        announced.putLast(server.sid(), new Announced(server, ports.loop().nanos()));
+        if (announced.size() > ENTRIES_MAX) {
+            announced.pollFirstEntry();
+        }
+    }
 
- void accepted(Wire wire) {
-  callers.addLast(wire.remoteHost());
-  if (callers.size() > ENTRIES_MAX) { callers.removeFirst(); }
- }
+    void accepted(Wire wire) {
+        callers.addLast(wire.remoteHost());
+        if (callers.size() > ENTRIES_MAX) {
+            callers.removeFirst();
+        }
+    }
 
- /** Whether a connection has come from the address of that member's line. */
- boolean hasSeen(long sid) { return listed(sid).filter(server -> callers.stream().anyMatch(address -> isAt(server, address))).isPresent(); }
+    /** Whether a connection has come from the address of that member's line. */
+    boolean hasSeen(long sid) {
+        return listed(sid)
+                .filter(server -> callers.stream().anyMatch(address -> isAt(server, address)))
+                .isPresent();
+    }
 
- /** Whether a server that claims this number may connect from this address. It logs a refusal. */
- boolean admits(long sid, String address) {
-  if (!listedOnly) { return true; }
-  Optional<Member> server = listed(sid);
-  if (server.filter(known -> isAt(known, address)).isPresent()) { return true; }
-  logOnce("Refusing server " + sid + " at " + address + ", because member.admit is listed: "
-    + server.map(known -> "its host " + known.endpoints().getFirst().host() + " does not have that address").orElse("that server is no member. To admit it, run zabra ensemble add"));
-  return false;
- }
+    /**
+     * Whether a server that claims this number may connect from this address. It logs a refusal.
+     */
+    boolean admits(long sid, String address) {
+        if (!listedOnly) {
+            return true;
+        }
+        Optional<Member> server = listed(sid);
+        if (server.filter(known -> isAt(known, address)).isPresent()) {
+            return true;
+        }
+        logOnce(
+                "Refusing server "
+                        + sid
+                        + " at "
+                        + address
+                        + ", because member.admit is listed: "
+                        + server.map(known ->
+                                        "its host "
+                                                + known.endpoints().getFirst().host()
+                                                + " does not have that address")
+                                .orElse(
+                                        "that server is no member. To admit it, run zabra ensemble"
+                                                + " add"));
+        return false;
+    }
 
- /** Anybody may ask who leads. But a vote with later members could make its sender a member. */
- boolean takesVote(long from, Notification vote) {
-  if (!listedOnly || vote.config() == null || membership.get().members().containsKey(from)) { return true; }
-  try { if (Membership.parse(vote.config()).version() <= membership.get().version()) { return true; }
-logOnce("Ignoring the later members that server " + from + " names, because member.admit is listed. If this server has missed that change, reload it with member.admit=any");
-return false; }
-  catch (InvalidMembershipException e) { return false; }
- }
+    /** Anybody may ask who leads. But a vote with later members could make its sender a member. */
+    boolean takesVote(long from, Notification vote) {
+        if (!listedOnly || vote.config() == null || membership.get().members().containsKey(from)) {
+            return true;
+        }
+        try {
+            if (Membership.parse(vote.config()).version() <= membership.get().version()) {
+                return true;
+            }
+            logOnce(
+                    "Ignoring the later members that server "
+                            + from
+                            + " names, because member.admit is listed. If this server has missed"
+                            + " that change, reload it with member.admit=any");
+            return false;
+        } catch (InvalidMembershipException e) {
+            return false;
+        }
+    }
 
- private Optional<Member> listed(long sid) {
-  return Optional.ofNullable(membership.get().members().get(sid))
-    .or(() -> Optional.ofNullable(announced.get(sid)).filter(entry -> ports.loop().nanos() - entry.nanos < MINUTE_NANOS).map(Announced::server));
- }
+    private Optional<Member> listed(long sid) {
+        return Optional.ofNullable(membership.get().members().get(sid))
+                .or(() ->
+                        Optional.ofNullable(announced.get(sid))
+                                .filter(entry -> ports.loop().nanos() - entry.nanos < MINUTE_NANOS)
+                                .map(Announced::server));
+    }
 
- private boolean isAt(Member server, String address) { return server.endpoints().stream().anyMatch(at -> ports.quorumDialer().hasAddress(at.host(), address)); }
+    private boolean isAt(Member server, String address) {
+        return server.endpoints().stream()
+                .anyMatch(at -> ports.quorumDialer().hasAddress(at.host(), address));
+    }
 
- private void logOnce(String line) {
-  if (logged.isEmpty()) { ports.loop().after(TimeUnit.MINUTES.toMillis(1), logged::clear); }
-  if (logged.size() < ENTRIES_MAX && logged.add(line)) { ports.log().warn(line); }
- }
+    private void logOnce(String line) {
+        if (logged.isEmpty()) {
+            ports.loop().after(TimeUnit.MINUTES.toMillis(1), logged::clear);
+        }
+        if (logged.size() < ENTRIES_MAX && logged.add(line)) {
+            ports.log().warn(line);
+        }
+    }
 }

@@ -54,9 +54,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     private boolean announced;
 
     /** The number in a learner's first message; otherwise -1. */
-private long learner = -1;
+    private long learner = -1;
 
-private boolean acceptsLong;
+    private boolean acceptsLong;
 
     /** Receives the bytes of a state; null if none is being received. */
     private StatePipe state;
@@ -100,9 +100,11 @@ private boolean acceptsLong;
         decoder.raiseLengthMax(port.options().queuedBytesMax());
     }
 
-    boolean isAdmitted() { return dialed || port.connections().gate().admits(learner, wire.remoteHost()); }
+    boolean isAdmitted() {
+        return dialed || port.connections().gate().admits(learner, wire.remoteHost());
+    }
 
-Wire wire() {
+    Wire wire() {
         return wire;
     }
 
@@ -248,12 +250,11 @@ Wire wire() {
                                 info.sid();
                         default -> -1;
                     };
-if (!port.introduced(this)) {
+            if (!port.introduced(this)) {
                 wire.close();
                 return;
             }
             announced = true;
-            
         }
         long bytes = messageBytes;
         messageBytes = 0;

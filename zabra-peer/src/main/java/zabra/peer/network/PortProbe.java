@@ -71,11 +71,22 @@ final class PortProbe implements Dialer.Outcome {
         }
 
         private void end(String problem) {
-// A connection with TLS takes a second to close.
-report(problem); wire.close(); }
+            // A connection with TLS takes a second to close.
+            report(problem);
+            wire.close();
+        }
 
-@Override public void closed() { report("the connection was closed without an answer"); }
+        @Override
+        public void closed() {
+            report("the connection was closed without an answer");
+        }
 
-private void report(String problem) { if (!reported) { reported = true; timeout.cancel(); result.accept(problem); } }
+        private void report(String problem) {
+            if (!reported) {
+                reported = true;
+                timeout.cancel();
+                result.accept(problem);
+            }
+        }
     }
 }

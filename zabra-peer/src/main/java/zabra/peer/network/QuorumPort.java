@@ -53,10 +53,15 @@ final class QuorumPort {
         return connections.incomingCalls().accept(wire);
     }
 
-    /** Its first message has come. Returns false if the server is not admitted, or there are too many links. */
+    /**
+     * Its first message has come. Returns false if the server is not admitted, or there are too
+     * many links.
+     */
     boolean introduced(LinkConnection link) {
         strangers.remove(link.wire());
-        if (stopped || !link.isAdmitted()) { return false; }
+        if (stopped || !link.isAdmitted()) {
+            return false;
+        }
         if (links.size() >= options.linksMax()) {
             log().warn("Closing the " + link.end() + ": there are " + links.size() + " already");
             return false;
@@ -66,9 +71,13 @@ final class QuorumPort {
         return true;
     }
 
-    void closeUnlisted() { List.copyOf(links).stream().filter(link -> !link.isAdmitted()).forEach(link -> link.wire().close()); }
+    void closeUnlisted() {
+        List.copyOf(links).stream()
+                .filter(link -> !link.isAdmitted())
+                .forEach(link -> link.wire().close());
+    }
 
-/** Makes one attempt to connect to a leader. */
+    /** Makes one attempt to connect to a leader. */
     void dialLeader(long leader) {
         dial(leader, new Dialed(leader));
     }

@@ -32,7 +32,8 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     private final LinkEncoder encoder;
     private final ElectionPort electionPort;
     private final QuorumPort quorumPort;
-    private final VoterProbes probes; private final JoinGate gate;
+    private final VoterProbes probes;
+    private final JoinGate gate;
     private final DataDiskProbe dataDisk;
     private final IncomingCalls incomingCalls;
     private final OutgoingCalls outgoingCalls;
@@ -56,7 +57,8 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         this.membership = membership;
         this.loop = ports.loop();
         this.encoder = ports.encoder();
-        this.gate = new JoinGate(membership, ports); this.probes = new VoterProbes(ports);
+        this.gate = new JoinGate(membership, ports);
+        this.probes = new VoterProbes(ports);
         this.dataDisk = new DataDiskProbe(ports);
         this.incomingCalls = new IncomingCalls(sid, loop, ports.log());
         this.outgoingCalls = new OutgoingCalls(loop, ports.quorumDialer());
@@ -72,22 +74,37 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     /** A connection to our election port was accepted. Loop only. */
     public void acceptElection(Wire wire) {
-        gate.accepted(wire); electionPort.accept(wire);
+        gate.accepted(wire);
+        electionPort.accept(wire);
     }
 
     /** A connection to our quorum port was accepted. Loop only. */
     public void acceptQuorum(Wire wire) {
-        gate.accepted(wire); quorumPort.accept(wire); }
+        gate.accepted(wire);
+        quorumPort.accept(wire);
+    }
 
-/** Applies {@code member.admit}, also to the servers that are connected. Loop only. */
-public void admitOnlyListed(boolean listedOnly) { if (gate.setListedOnly(listedOnly)) { electionPort.closeUnlisted(); quorumPort.closeUnlisted(); } }
+    /** Applies {@code member.admit}, also to the servers that are connected. Loop only. */
+    public void admitOnlyListed(boolean listedOnly) {
+        if (gate.setListedOnly(listedOnly)) {
+            electionPort.closeUnlisted();
+            quorumPort.closeUnlisted();
+        }
+    }
 
-/** Whether a connection has come from the address of that member's line. Loop only. */
-public boolean hasSeenAddressOf(long sid) { return gate.hasSeen(sid); }
+    /** Whether a connection has come from the address of that member's line. Loop only. */
+    public boolean hasSeenAddressOf(long sid) {
+        return gate.hasSeen(sid);
+    }
 
-@Override public void announce(Member server) { loop.execute(() -> gate.announce(server)); }
+    @Override
+    public void announce(Member server) {
+        loop.execute(() -> gate.announce(server));
+    }
 
-JoinGate gate() { return gate; }
+    JoinGate gate() {
+        return gate;
+    }
 
     /**
      * The state of the election connections to the other members, in the order of their numbers.

@@ -72,8 +72,10 @@ final class MemberChanges {
         } catch (InvalidMembershipException e) {
             return ErrorCode.BADVERSION;
         }
-        next.members().values().stream().filter(server -> !inForce.members().containsKey(server.sid())).forEach(port::announce);
-for (long voter : next.voters()) {
+        next.members().values().stream()
+                .filter(server -> !inForce.members().containsKey(server.sid()))
+                .forEach(port::announce);
+        for (long voter : next.voters()) {
             Optional<String> problem =
                     inForce.isVoter(voter)
                             ? Optional.empty()

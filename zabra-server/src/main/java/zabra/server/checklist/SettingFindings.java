@@ -63,8 +63,16 @@ final class SettingFindings {
                             "A server that starts with an empty or wrong disk can lose writes.",
                             "Set db.autocreate=agreed, and the same cluster.name on all servers."));
         }
-        if (admitsStrangers(ensemble.ports())) { found.add(Finding.warning("join-open", "Anybody who reaches the quorum port can join as a server, and read or change all data.", "Set member.admit=listed, or require TLS or logins between servers: docs/security.md")); }
-if (!ensemble.reconfiguration()) {
+        if (admitsStrangers(ensemble.ports())) {
+            found.add(
+                    Finding.warning(
+                            "join-open",
+                            "Anybody who reaches the quorum port can join as a server, and read or"
+                                    + " change all data.",
+                            "Set member.admit=listed, or require TLS or logins between servers:"
+                                    + " docs/security.md"));
+        }
+        if (!ensemble.reconfiguration()) {
             found.add(
                     Finding.warning(
                             "reconfig-off",
@@ -74,11 +82,16 @@ if (!ensemble.reconfiguration()) {
     }
 
     private static boolean admitsStrangers(QuorumPortsConfig ports) {
- return !ports.listedOnly() && ports.sasl().filter(QuorumSaslOptions::demands).isEmpty()
-   && ports.tls().filter(tls -> !tls.accepts().takesPlain() && tls.options().clientAuth() == ClientAuth.NEED).isEmpty();
-}
+        return !ports.listedOnly()
+                && ports.sasl().filter(QuorumSaslOptions::demands).isEmpty()
+                && ports.tls()
+                        .filter(tls ->
+                                !tls.accepts().takesPlain()
+                                        && tls.options().clientAuth() == ClientAuth.NEED)
+                        .isEmpty();
+    }
 
-static boolean takesPlainClients(ServerConfig config) {
+    static boolean takesPlainClients(ServerConfig config) {
         return config.clientPort().isListening() && config.tls().clientPort().takesPlain();
     }
 

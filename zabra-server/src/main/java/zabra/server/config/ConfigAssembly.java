@@ -45,7 +45,8 @@ final class ConfigAssembly {
      */
     ServerConfig reassemble(ServerConfig running) {
         TlsAssembly tls = new TlsAssembly(settings);
-        Optional<EnsembleConfig> member = running.ensemble().map(this::reassemble); return assemble(
+        Optional<EnsembleConfig> member = running.ensemble().map(this::reassemble);
+        return assemble(
                         running.dirs(),
                         running.clientPort(),
                         tls.withModes(running.tls()),
@@ -55,12 +56,24 @@ final class ConfigAssembly {
     }
 
     private EnsembleConfig reassemble(EnsembleConfig running) {
- Optional<QuorumTlsOptions> tls = running.ports().tls().map(QuorumTlsOptions::options).map(new TlsAssembly(settings)::serverModes);
- QuorumPortsConfig ports = running.ports().with(tls, QuorumSaslKeys.options(settings), settings.get(EnsembleKeys.MEMBER_ADMIT));
- return running.reloaded(settings.get(EnsembleKeys.MEMBER_ZONE), settings.get(EnsembleKeys.MEMBER_LEADER), ports);
-}
+        Optional<QuorumTlsOptions> tls =
+                running.ports()
+                        .tls()
+                        .map(QuorumTlsOptions::options)
+                        .map(new TlsAssembly(settings)::serverModes);
+        QuorumPortsConfig ports =
+                running.ports()
+                        .with(
+                                tls,
+                                QuorumSaslKeys.options(settings),
+                                settings.get(EnsembleKeys.MEMBER_ADMIT));
+        return running.reloaded(
+                settings.get(EnsembleKeys.MEMBER_ZONE),
+                settings.get(EnsembleKeys.MEMBER_LEADER),
+                ports);
+    }
 
-private ServerConfig assemble(
+    private ServerConfig assemble(
             DataDirs dirs,
             ClientPortOptions clientPort,
             TlsConfig tls,

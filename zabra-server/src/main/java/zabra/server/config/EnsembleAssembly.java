@@ -240,7 +240,8 @@ final class EnsembleAssembly {
                         settings.get(EnsembleKeys.MULTI_ADDRESS),
                         new TlsAssembly(settings).servers(membership),
                         QuorumSaslKeys.options(settings),
-                        failoverTimeoutMillis(), settings.get(EnsembleKeys.MEMBER_ADMIT)),
+                        failoverTimeoutMillis(),
+                        settings.get(EnsembleKeys.MEMBER_ADMIT)),
                 new MemberOptions(
                         settings.get(SessionKeys.LOCAL_SESSIONS),
                         settings.get(SessionKeys.LOCAL_SESSIONS_UPGRADING),

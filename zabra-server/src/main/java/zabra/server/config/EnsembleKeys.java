@@ -174,9 +174,17 @@ final class EnsembleKeys {
                             "`preferred`: this server [takes over](members.md#choose-the-leader)"
                                 + " when it has followed for a minute. `last-resort`: it leads only"
                                 + " until another server can");
-    static final Applied<Boolean> MEMBER_ADMIT = KEYS.own("member.admit", choice(Map.of("any", false, "listed", true), "any or listed"), false).showsDefault("any").live()
-.means("`listed`: [only members and announced servers](security.md#admit-only-listed-servers) can join");
-static final Applied<String> CLUSTER_NAME =
+    static final Applied<Boolean> MEMBER_ADMIT =
+            KEYS.own(
+                            "member.admit",
+                            choice(Map.of("any", false, "listed", true), "any or listed"),
+                            false)
+                    .showsDefault("any")
+                    .live()
+                    .means(
+                            "`listed`: [only members and announced"
+                                    + " servers](security.md#admit-only-listed-servers) can join");
+    static final Applied<String> CLUSTER_NAME =
             KEYS.own(
                             "cluster.name",
                             matching(

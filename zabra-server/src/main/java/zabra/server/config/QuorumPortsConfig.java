@@ -29,7 +29,8 @@ public record QuorumPortsConfig(
         boolean multiAddress,
         Optional<QuorumTlsOptions> tls,
         Optional<QuorumSaslOptions> sasl,
-        int failoverTimeoutMillis, boolean listedOnly) {
+        int failoverTimeoutMillis,
+        boolean listedOnly) {
 
     static final int FAILOVER_TIMEOUT_MILLIS_MIN = 100;
 
@@ -45,10 +46,28 @@ public record QuorumPortsConfig(
                     Optional.empty());
 
     /** Any server may join. */
-public QuorumPortsConfig(boolean listenOnAll, int bindRetries, int connectTimeoutMillis, int handshakeTimeoutMillis, boolean multiAddress, Optional<QuorumTlsOptions> tls, Optional<QuorumSaslOptions> sasl, int failoverTimeoutMillis) {
-this(listenOnAll, bindRetries, connectTimeoutMillis, handshakeTimeoutMillis, multiAddress, tls, sasl, failoverTimeoutMillis, false); }
+    public QuorumPortsConfig(
+            boolean listenOnAll,
+            int bindRetries,
+            int connectTimeoutMillis,
+            int handshakeTimeoutMillis,
+            boolean multiAddress,
+            Optional<QuorumTlsOptions> tls,
+            Optional<QuorumSaslOptions> sasl,
+            int failoverTimeoutMillis) {
+        this(
+                listenOnAll,
+                bindRetries,
+                connectTimeoutMillis,
+                handshakeTimeoutMillis,
+                multiAddress,
+                tls,
+                sasl,
+                failoverTimeoutMillis,
+                false);
+    }
 
-/** With the default failover timeout. */
+    /** With the default failover timeout. */
     public QuorumPortsConfig(
             boolean listenOnAll,
             int bindRetries,
@@ -69,7 +88,9 @@ this(listenOnAll, bindRetries, connectTimeoutMillis, handshakeTimeoutMillis, mul
     }
 
     QuorumPortsConfig with(
-            Optional<QuorumTlsOptions> otherTls, Optional<QuorumSaslOptions> otherSasl, boolean otherListedOnly) {
+            Optional<QuorumTlsOptions> otherTls,
+            Optional<QuorumSaslOptions> otherSasl,
+            boolean otherListedOnly) {
         return new QuorumPortsConfig(
                 listenOnAll,
                 bindRetries,
@@ -77,6 +98,8 @@ this(listenOnAll, bindRetries, connectTimeoutMillis, handshakeTimeoutMillis, mul
                 handshakeTimeoutMillis,
                 multiAddress,
                 otherTls,
-                otherSasl, failoverTimeoutMillis, otherListedOnly);
+                otherSasl,
+                failoverTimeoutMillis,
+                otherListedOnly);
     }
 }

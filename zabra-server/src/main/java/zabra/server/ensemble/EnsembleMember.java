@@ -102,7 +102,9 @@ public final class EnsembleMember {
                                 .orElse(QuorumSasl.OFF),
                         disks.syncStorage(member.historyShare(), treeLock, memory.linkBytesMax()),
                         fatal::end);
-        network.admitOnlyListed(member.ports().listedOnly()); monitor = new QuorumMonitor(
+        network.admitOnlyListed(member.ports().listedOnly());
+        monitor =
+                new QuorumMonitor(
                         clock,
                         config.sessions().tickMillis(),
                         member.sid(),
@@ -122,11 +124,16 @@ public final class EnsembleMember {
         return logins.map(own -> own.withHosts(() -> hosts(live.everybody())));
     }
 
-/** Applies the live keys of the two ports. */
-public void change(QuorumPortsConfig ports, Optional<QuorumLogins> logins) { network.change(ports.tls(), withHosts(logins)); network.admitOnlyListed(ports.listedOnly()); }
+    /** Applies the live keys of the two ports. */
+    public void change(QuorumPortsConfig ports, Optional<QuorumLogins> logins) {
+        network.change(ports.tls(), withHosts(logins));
+        network.admitOnlyListed(ports.listedOnly());
+    }
 
-/** See {@link QuorumNetwork#hasSeenAddressOf}. */
-public CompletableFuture<Boolean> hasSeenAddressOf(long sid) { return network.hasSeenAddressOf(sid); }
+    /** See {@link QuorumNetwork#hasSeenAddressOf}. */
+    public CompletableFuture<Boolean> hasSeenAddressOf(long sid) {
+        return network.hasSeenAddressOf(sid);
+    }
 
     /** See {@link QuorumNetwork#probe}. */
     public CompletableFuture<String> probe(

@@ -8,7 +8,12 @@ import zabra.server.config.ServerConfig;
 /**
  * Which protections a server uses when it connects to other servers, and which it requires of them.
  */
-record LinkModes(boolean usesTls, boolean requiresTls, boolean logsIn, boolean requiresLogin, boolean listedOnly) {
+record LinkModes(
+        boolean usesTls,
+        boolean requiresTls,
+        boolean logsIn,
+        boolean requiresLogin,
+        boolean listedOnly) {
 
     static LinkModes of(ServerConfig config) {
         Optional<QuorumTlsOptions> tls = config.ensemble().flatMap(own -> own.ports().tls());
@@ -17,7 +22,8 @@ record LinkModes(boolean usesTls, boolean requiresTls, boolean logsIn, boolean r
                 tls.filter(QuorumTlsOptions::calls).isPresent(),
                 tls.filter(modes -> !modes.accepts().takesPlain()).isPresent(),
                 sasl.filter(QuorumSaslOptions::proves).isPresent(),
-                sasl.filter(QuorumSaslOptions::demands).isPresent(), config.ensemble().filter(own -> own.ports().listedOnly()).isPresent());
+                sasl.filter(QuorumSaslOptions::demands).isPresent(),
+                config.ensemble().filter(own -> own.ports().listedOnly()).isPresent());
     }
 
     /** Whether the server must replace the connections that it has opened before. */

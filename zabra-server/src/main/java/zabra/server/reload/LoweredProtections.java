@@ -73,7 +73,10 @@ final class LoweredProtections {
                         + ".");
     }
 
-    private void ofServers(LinkModes before, LinkModes after) { add(before.listedOnly() && !after.listedOnly(), "Servers that are no members will be able to join.");
+    private void ofServers(LinkModes before, LinkModes after) {
+        add(
+                before.listedOnly() && !after.listedOnly(),
+                "Servers that are no members will be able to join.");
         add(
                 before.requiresTls() && !after.requiresTls(),
                 "Other servers will be able to connect without TLS.");

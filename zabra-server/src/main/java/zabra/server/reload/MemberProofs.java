@@ -115,8 +115,11 @@ public final class MemberProofs {
                         }
                     });
         }
-        if (admitsFewer(before, after)) { Survey.askAll(others, this::unprovedAddress).forEach(problem -> problem.ifPresent(found::add)); }
-MemberNeeds needs = MemberNeeds.of(before, after, receivedBytesMax());
+        if (admitsFewer(before, after)) {
+            Survey.askAll(others, this::unprovedAddress)
+                    .forEach(problem -> problem.ifPresent(found::add));
+        }
+        MemberNeeds needs = MemberNeeds.of(before, after, receivedBytesMax());
         if (found.isEmpty() && needs.any()) {
             Set<Long> outsiders = new TreeSet<>(learners());
             for (Answer<Reload.Proof> answer :
@@ -139,21 +142,36 @@ MemberNeeds needs = MemberNeeds.of(before, after, receivedBytesMax());
         return found;
     }
 
-    private static boolean admitsFewer(StartInputs before, StartInputs after) { return LinkModes.of(after.config()).listedOnly() && !LinkModes.of(before.config()).listedOnly(); }
+    private static boolean admitsFewer(StartInputs before, StartInputs after) {
+        return LinkModes.of(after.config()).listedOnly()
+                && !LinkModes.of(before.config()).listedOnly();
+    }
 
-/** The question makes the member connect, also a member that is too old to answer. */
-private Optional<String> unprovedAddress(long sid) {
- var _ = members.ask(sid, Operations.PROVE_LINK.with(status.self().sid()));
- return member.hasSeenAddressOf(sid).completeOnTimeout(false, 1, TimeUnit.SECONDS).join() ? Optional.empty()
-   : Optional.of("Server " + sid + " has not connected from the address of its line, so member.admit=listed might refuse it. Start that server. Behind NAT or a proxy, use TLS or logins instead.");
-}
+    /** The question makes the member connect, also a member that is too old to answer. */
+    private Optional<String> unprovedAddress(long sid) {
+        var _ = members.ask(sid, Operations.PROVE_LINK.with(status.self().sid()));
+        return member.hasSeenAddressOf(sid).completeOnTimeout(false, 1, TimeUnit.SECONDS).join()
+                ? Optional.empty()
+                : Optional.of(
+                        "Server "
+                                + sid
+                                + " has not connected from the address of its line, so"
+                                + " member.admit=listed might refuse it. Start that server. Behind"
+                                + " NAT or a proxy, use TLS or logins instead.");
+    }
 
-/** The connected servers that the change shuts out. */
-List<String> shutOut(StartInputs before, StartInputs after) {
- return learners().stream().filter(sid -> admitsFewer(before, after) && !status.membership().members().containsKey(sid)).map(sid -> "Server " + sid + " follows without being a member, and will be refused.").toList();
-}
+    /** The connected servers that the change shuts out. */
+    List<String> shutOut(StartInputs before, StartInputs after) {
+        return learners().stream()
+                .filter(sid ->
+                        admitsFewer(before, after)
+                                && !status.membership().members().containsKey(sid))
+                .map(sid ->
+                        "Server " + sid + " follows without being a member, and will be refused.")
+                .toList();
+    }
 
-void end() {
+    void end() {
         changing = false;
     }
 

@@ -116,7 +116,8 @@ public final class Reloader {
         String expected =
                 UUID.nameUUIDFromBytes(List.of(plan.changes(), risks).toString().getBytes(UTF_8))
                         .toString();
-        risks.addAll(clients.list(before.config(), next)); proofs.ifPresent(others -> risks.addAll(others.shutOut(before, plan.next())));
+        risks.addAll(clients.list(before.config(), next));
+        proofs.ifPresent(others -> risks.addAll(others.shutOut(before, plan.next())));
         List<String> warnings = new ArrayList<>(heapWarnings.apply(next));
         warnings.removeAll(heapWarnings.apply(before.config()));
         warnings.addAll(plan.warnings());

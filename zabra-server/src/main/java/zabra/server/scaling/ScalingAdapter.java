@@ -92,5 +92,8 @@ public final class ScalingAdapter implements VoterScaling.Ensemble {
         return port.probe(server);
     }
 
-@Override public void announce(Member server) { port.announce(server); }
+    @Override
+    public void announce(Member server) {
+        port.announce(server);
+    }
 }

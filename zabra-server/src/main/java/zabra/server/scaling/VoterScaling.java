@@ -43,9 +43,9 @@ public final class VoterScaling implements AutoCloseable {
         Optional<String> probe(Member server);
 
         /** See {@link EnsemblePort#announce}. */
-void announce(Member server);
+        void announce(Member server);
 
-/** Proposes a change. The leader logs why it refuses one. */
+        /** Proposes a change. The leader logs why it refuses one. */
         void propose(ScalingStep step, long version);
     }
 
@@ -80,8 +80,11 @@ void announce(Member server);
             int replicas = api.replicas(set.name());
             problem = "";
             Membership present = ensemble.membership();
-            LongStream.rangeClosed(set.first(), set.last(replicas)).mapToObj(set::member).forEach(ensemble::announce); set.observers().forEach(ensemble::announce);
-ScalingStep.next(set, replicas, present, ensemble.following())
+            LongStream.rangeClosed(set.first(), set.last(replicas))
+                    .mapToObj(set::member)
+                    .forEach(ensemble::announce);
+            set.observers().forEach(ensemble::announce);
+            ScalingStep.next(set, replicas, present, ensemble.following())
                     .filter(this::isReachable)
                     .ifPresent(step -> {
                         LOG.info(

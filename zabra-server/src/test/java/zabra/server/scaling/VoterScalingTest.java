@@ -156,7 +156,8 @@ class VoterScalingTest {
     }
 
     private static final class FakeEnsemble implements VoterScaling.Ensemble {
-@Override public void announce(Member server) {}
+        @Override
+        public void announce(Member server) {}
 
         private final List<String> proposed = new ArrayList<>();
         private Membership membership =

@@ -284,8 +284,13 @@ public final class ChangeRunner {
     private void awaitNewcomer(MembershipChange change, Member newcomer, EnsembleStatus before)
             throws IOException, InterruptedException {
         String name = "Server " + newcomer.sid();
-        boolean told = false; long nextAnnouncement = System.nanoTime(); while (true) {
-if (isOver(nextAnnouncement)) { nextAnnouncement = System.nanoTime() + RETRY_TIMEOUT.toNanos(); announce(change); }
+        boolean told = false;
+        long nextAnnouncement = System.nanoTime();
+        while (true) {
+            if (isOver(nextAnnouncement)) {
+                nextAnnouncement = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+                announce(change);
+            }
             Optional<EnsembleStatus> status = readStatus(Optional.of(newcomer));
             Optional<MemberStatus> server = status.flatMap(seen -> seen.server(newcomer.sid()));
             if (status.isPresent() && status.get().hasCaughtUp(newcomer.sid())) {
@@ -321,15 +326,18 @@ if (isOver(nextAnnouncement)) { nextAnnouncement = System.nanoTime() + RETRY_TIM
         }
     }
 
-    /** With {@code member.admit=listed}, the leader admits only a server that it was asked about. */
-private void announce(MembershipChange change) throws InterruptedException {
- try { // The leader would try to connect to a voter, which may not run yet.
-var _ = servers.isReachable(change.observerFirst()); } catch (IOException e) {
- // The next leader is asked soon.
- }
-}
+    /**
+     * With {@code member.admit=listed}, the leader admits only a server that it was asked about.
+     */
+    private void announce(MembershipChange change) throws InterruptedException {
+        try { // The leader would try to connect to a voter, which may not run yet.
+            var _ = servers.isReachable(change.observerFirst());
+        } catch (IOException e) {
+            // The next leader is asked soon.
+        }
+    }
 
-/** Empty while the ensemble has no leader. */
+    /** Empty while the ensemble has no leader. */
     private Optional<EnsembleStatus> readStatus(Optional<Member> newcomer)
             throws InterruptedException {
         try {

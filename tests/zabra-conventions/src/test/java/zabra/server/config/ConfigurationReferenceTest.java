@@ -110,8 +110,7 @@ final class ConfigurationReferenceTest {
 
     @Test
     void theChartKnowsTheLiveKeys() throws IOException {
-        Path file =
-                Path.of("../../deploy/chart/zabra/files/live-keys.txt");
+        Path file = Path.of("../../deploy/chart/zabra/files/live-keys.txt");
         String names =
                 Files.readAllLines(file).stream()
                         .filter(line -> !line.startsWith("#"))
