@@ -22,6 +22,7 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.KeyChange;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.StartFiles;
 import zabra.server.data.ServerStorage;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.ports.ServerLogins;
