@@ -24,6 +24,7 @@ import zabra.server.operations.AdminException;
 import zabra.server.operations.AdminException.Kind;
 import zabra.server.operations.Call;
 import zabra.server.operations.Operation;
+import zabra.server.operations.Operations;
 import zabra.server.survey.MemberStatus;
 import zabra.server.survey.ReportSource;
 import zabra.server.survey.Route;
@@ -238,6 +239,11 @@ public final class AdminClient implements ReportSource, AutoCloseable {
                 working.put(sid, route);
                 return reply;
             } catch (AdminException e) {
+                if (e.kind() == Kind.INVALID
+                        && call.operation().equals(Operations.ACCESS_CHILDREN)) {
+                    // A server of release 0.4.0 cannot relay this call, but it has the same tree.
+                    return callAnywhere(call);
+                }
                 if (e.kind() == Kind.NOT_FOUND
                         || e.kind() == Kind.INVALID
                         || !(call.onlyLooks() || e.isRefusal())) {
