@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.client.ZabraClient;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
 import zabra.tools.dev.FreePorts;
@@ -104,7 +105,7 @@ class AccessCommandTest {
                 .contains(
                         "monthly job",
                         "client ip:127.0.0.1\n",
-                        "subtree /app2 read write create delete",
+                        "subtree /app2 all",
                         "subtree /app3 read");
         assertThat(succeed("access unused ~/1.cfg"))
                 .contains("/app1")
@@ -154,6 +155,29 @@ class AccessCommandTest {
 
         succeed("access off ~/1.cfg");
         succeed("get /app1 -s @3");
+    }
+
+    @Test
+    void aQuietClientIsNamedAndARefusedOneIsOffered() throws Exception {
+        Files.writeString(home.resolve("rules"), "protect /app1\nprotect /App2");
+        succeed("shell -s @1 setAcl / world:anyone:cdrwa,digest:backup:hidden:cdrwa");
+        try (ZabraClient quiet = ZabraClient.to("127.0.0.1:" + ports.get(2)).connect()) {
+            quiet.sync("/").await();
+            for (String action : List.of("rehearse ~/rules", "show", "apply ~/rules", "confirm")) {
+                assertThat(run("access " + action + " ~/1.cfg").err())
+                        .as(action)
+                        .contains(
+                                "ip:127.0.0.1 is connected, but no block names it",
+                                "No client can use /app1",
+                                "line 2: /App2 does not exist",
+                                "digest:backup has all permissions");
+            }
+        }
+        succeed("access watch ~/1.cfg");
+        fail("set /app1 x -s @3");
+        assertThat(succeed("access suggest ~/1.cfg"))
+                .containsPattern("# client ip:127.0.0.1\n# \\w+ /app1");
+        assertThat(succeed("access unused ~/1.cfg")).doesNotContain("/app1");
     }
 
     @Test

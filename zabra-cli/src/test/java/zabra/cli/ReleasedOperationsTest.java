@@ -140,7 +140,7 @@ final class ReleasedOperationsTest {
                 "/access/applies-rules|{}",
                 "/access/children|{'children':[{'name':'zookeeper','znodes':3}],'more':0}",
                 "/access/members|{'members':[{'server':1,'silence':'','state':{'zxid':-1,",
-                "/access/member/2/uses|{'clients':[]}",
+                "/access/member/2/uses|{'clients':[],",
                 "/access/member/4/uses|{'failure':'it is scripted'}"
             })
     void aPathKeepsItsAnswer(String path, String start) throws Exception {

@@ -452,7 +452,7 @@ final class AccessRulesTest {
                 out -> out.writeInt(0).writeString("digest").writeString("password"));
         members.settle();
         store(StoredAccess.NONE.watching(1));
-        ann.connection.recordWatchesAndEphemerals();
+        ann.connection.recordWatchesAndEphemerals(new UseRecord(1 << 20));
         ann.setData(1, "/a/b/c", "x");
         members.settle();
         UseRecord.Client recorded = state().record().clients().getFirst();
@@ -461,5 +461,17 @@ final class AccessRulesTest {
                 .extracting(use -> use.path() + use.here() + use.below())
                 .containsExactly(
                         "/a/b[][read-subtree]", "/a/b/c[write][]", "/a/x[][create-ephemeral]");
+    }
+
+    @Test
+    void aWatchThatTheRulesRefuseIsNoUseButItsClientIsKnown() {
+        stranger.request(1, OpCode.ADD_WATCH, record(OpCode.ADD_WATCH, "/a"));
+        members.settle();
+        store(StoredAccess.NONE.watching(1).trying(RULES, 60_000));
+        UseRecord connected = new UseRecord(1 << 20);
+        stranger.connection.recordWatchesAndEphemerals(connected);
+        assertThat(state().record().clients()).isEmpty();
+        assertThat(connected.clients().getFirst().logins()).containsExactly("digest:eve");
+        assertThat(connected.clients().getFirst().uses()).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package zabra.cli.access;
 
 import java.util.List;
+import java.util.Optional;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
@@ -23,13 +24,22 @@ record AccessChanges(Report report, AccessLine line) {
                 "The servers record who uses what, since "
                         + AccessText.time(since)
                         + ".\n"
-                        + "When every application has done its work once, run: "
+                        + "After every application has worked, restarted and failed over, run: "
                         + line.of("suggest"));
     }
 
-    int rehearsed(Change change) {
+    private List<String> review(Optional<String> rules, String source, Change change)
+            throws InterruptedException {
+        return rules.isEmpty()
+                ? List.of()
+                : new AccessViews(report, line).review(rules.get(), source, change.survey());
+    }
+
+    int rehearsed(String file, Change change) throws InterruptedException {
+        List<String> warnings = review(change.now().rehearsed(), file, change);
         return print(
                 change,
+                json(change).put("warnings", warnings),
                 change.now()
                         .rehearsed()
                         .map(rules ->
@@ -41,9 +51,10 @@ record AccessChanges(Report report, AccessLine line) {
                         .orElse("There is no rehearsal."));
     }
 
-    int applied(Change change) {
+    int applied(List<String> warnings, Change change) {
         return print(
                 change,
+                json(change).put("warnings", warnings),
                 change.now()
                         .trial()
                         .map(trial ->
@@ -61,11 +72,12 @@ record AccessChanges(Report report, AccessLine line) {
     }
 
     int confirmed(Change change) throws InterruptedException {
+        List<String> warnings = review(change.now().enforced(), AccessViews.IN_FORCE, change);
         Refusals.Report refused = change.survey().refused();
         List<String> lines = AccessText.refusals("Refused during the trial", refused);
         return print(
                 change,
-                json(change).put("refused", JsonRecords.write(refused)),
+                json(change).put("refused", JsonRecords.write(refused)).put("warnings", warnings),
                 "The rules stay.\n" + String.join("\n", lines));
     }
 

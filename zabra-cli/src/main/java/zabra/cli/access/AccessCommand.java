@@ -35,7 +35,7 @@ import zabra.tools.access.RuleFile;
             "Actions:",
             "  show           the rules' state, who uses what, and the refusals",
             "  watch          record who uses what, on all servers",
-            "  suggest        print rules that allow everything in the record",
+            "  suggest        print rules with a block for each application",
             "  rehearse FILE  refuse nothing, but list what these rules would refuse",
             "  apply FILE     enforce these rules on trial",
             "  confirm        keep the rules on trial",
@@ -179,10 +179,12 @@ public final class AccessCommand extends Subcommand {
                                                 : admin.watch(System.currentTimeMillis()));
                         case REHEARSE ->
                                 changes.rehearsed(
+                                        operand,
                                         admin.rehearse(
                                                 stop ? Optional.empty() : Optional.of(rules)));
                         case APPLY ->
                                 changes.applied(
+                                        views.review(rules, operand, admin.survey()),
                                         admin.apply(rules, revertAfter, Set.copyOf(without)));
                         case CONFIRM -> changes.confirmed(admin.confirm());
                         case REVERT -> changes.removed(admin.revert());

@@ -6,16 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
 import zabra.peer.access.Need;
 import zabra.peer.access.RuleText;
+import zabra.peer.access.RuleWarnings;
 import zabra.peer.access.Rules;
 import zabra.protocol.Id;
+import zabra.protocol.Printable;
+import zabra.server.reports.AccessReports;
 import zabra.server.survey.AccessSurvey;
 import zabra.tools.access.AccessLine;
 import zabra.tools.access.AccessText;
+import zabra.tools.access.KnownClients;
+import zabra.tools.access.RuleReview;
 import zabra.tools.access.Suggestion;
 import zabra.tools.access.UnusedSubtrees;
 import zabra.tools.text.Table;
@@ -25,6 +31,8 @@ import zabra.tools.text.Table;
  * part is missing.
  */
 record AccessViews(Report report, AccessLine line) {
+    static final String IN_FORCE = "the rules in force";
+
     private static final List<Need> EXPLAINED =
             List.of(
                     Need.STAT,
@@ -41,13 +49,35 @@ record AccessViews(Report report, AccessLine line) {
 
     int show(AccessSurvey survey) throws IOException, InterruptedException {
         AccessSurvey.Overview overview = survey.overview();
+        AccessReports.Texts rules = overview.rules();
+        List<String> warnings = new ArrayList<>();
+        if (!rules.enforced().isEmpty()) {
+            warnings.addAll(
+                    overview.revertsInMillis() >= 0
+                            ? review(rules.enforced(), IN_FORCE, survey)
+                            : warn(RuleReview.ofLines(rules.enforced(), IN_FORCE, survey)));
+        }
+        if (!rules.rehearsed().isEmpty() && !rules.rehearsed().equals(rules.enforced())) {
+            warnings.addAll(review(rules.rehearsed(), "the rehearsed rules", survey));
+        }
         report.result(
-                () -> JsonRecords.write(overview),
+                () -> JsonRecords.write(overview).put("warnings", warnings),
                 () ->
                         String.join(
                                 "\n",
                                 AccessText.overview(overview, line, System.currentTimeMillis())));
         return end(survey);
+    }
+
+    /** Prints the warnings about these rules, and returns them. */
+    List<String> review(String rules, String source, AccessSurvey survey)
+            throws InterruptedException {
+        return warn(RuleReview.of(rules, source, survey));
+    }
+
+    private List<String> warn(List<String> warnings) {
+        AccessText.first(warnings).forEach(report::warn);
+        return warnings;
     }
 
     private int end(AccessSurvey survey) {
@@ -79,8 +109,16 @@ record AccessViews(Report report, AccessLine line) {
 
     int suggest(AccessSurvey survey) throws IOException, InterruptedException {
         long since = watchedSince(survey);
-        Suggestion suggestion = new Suggestion(survey.clients());
-        if (suggestion.blockCount() == 0) {
+        String enforced = survey.rules().enforced();
+        KnownClients clients = KnownClients.of(survey);
+        if (!enforced.isEmpty()
+                && survey.members().stream()
+                        .allMatch(member -> member.state().problem().isEmpty())) {
+            clients = clients.under(RuleText.parse(enforced));
+        }
+        Suggestion suggestion = new Suggestion(clients, survey::children);
+        if (suggestion.blockCount() == 0 && clients.refused().isEmpty()) {
+            warn(suggestion.warnings());
             survey.problems().forEach(report::warn);
             throw new IOException(
                     "no client has used the tree since "
@@ -91,20 +129,23 @@ record AccessViews(Report report, AccessLine line) {
         warnings.add(
                 "The record covers "
                         + AccessText.duration(System.currentTimeMillis() - since)
-                        + ". It lacks rarer work, such as a monthly job or a deployment.");
+                        + ". It lacks rarer work, such as a monthly job or a failover.");
         warnings.add("Everybody who has used the tree has a block, also an intruder.");
-        warnings.addAll(suggestion.warnings());
+        warnings.addAll(RuleReview.ofServers(survey));
         warnings.addAll(AccessText.gaps(survey.gaps()));
         warnings.addAll(survey.problems());
         String rules =
                 "# Suggested by zabra access, from the use since "
                         + AccessText.time(since)
                         + ". Check before you apply:\n"
-                        + warnings.stream()
+                        + Stream.concat(
+                                        AccessText.first(suggestion.warnings()).stream(),
+                                        warnings.stream())
                                 .map(warning -> "# - " + warning + "\n")
                                 .collect(Collectors.joining())
                         + "\n"
                         + suggestion.text();
+        warnings.addAll(0, suggestion.warnings());
         report.result(
                 () ->
                         new JsonObject()
@@ -115,7 +156,14 @@ record AccessViews(Report report, AccessLine line) {
         return end(survey);
     }
 
-    int explain(String text, String path, List<Id> identities) {
+    int explain(String text, String path, List<Id> identities)
+            throws IOException, InterruptedException {
+        List<String> warnings = new ArrayList<>(RuleWarnings.of(text, Optional.empty()));
+        identities.forEach(id ->
+                RuleWarnings.ofClient(id.scheme() + ":" + id.id())
+                        .ifPresent(
+                                warning -> warnings.add("--client: " + Printable.line(warning))));
+        warn(warnings);
         Rules rules = RuleText.parse(text);
         int[] blocks = rules.blocksOf(identities);
         List<Decision> decisions =
@@ -130,7 +178,7 @@ record AccessViews(Report report, AccessLine line) {
         decisions.forEach(one ->
                 table.add(List.of(one.action, one.allowed ? "allowed" : "refused", one.rule)));
         report.result(
-                () -> JsonRecords.write(new Explanation(path, decisions)),
+                () -> JsonRecords.write(new Explanation(path, decisions)).put("warnings", warnings),
                 () ->
                         String.join("\n", table.lines())
                                 + "\n"
@@ -151,7 +199,7 @@ record AccessViews(Report report, AccessLine line) {
                             + ", which is less than --for");
         }
         UnusedSubtrees.Found found =
-                UnusedSubtrees.find(survey.clients(), survey::children, before);
+                UnusedSubtrees.find(KnownClients.of(survey).all(), survey::children, before);
         List<String> lines = new ArrayList<>();
         lines.add(
                 "The record covers "

@@ -77,6 +77,11 @@ public final class AccessControl {
         wallMillis = nowWallMillis;
     }
 
+    /** An empty record of the size that this server can afford. */
+    public UseRecord newRecord() {
+        return new UseRecord(recordBytesMax);
+    }
+
     long wallMillis() {
         return wallMillis;
     }
@@ -148,7 +153,7 @@ public final class AccessControl {
             problem = problem.isEmpty() ? why + e.getMessage() : problem;
         }
         StoredAccess old = before.stored();
-        UseRecord record = stored.watchedSince() == 0 ? null : new UseRecord(recordBytesMax);
+        UseRecord record = stored.watchedSince() == 0 ? null : newRecord();
         boolean newTrial = stored.trial().isPresent() && !stored.trial().equals(old.trial());
         return new AccessState(
                 stored,

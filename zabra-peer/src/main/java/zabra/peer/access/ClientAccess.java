@@ -39,9 +39,12 @@ public final class ClientAccess {
         rules = administrator ? null : state.rehearsed();
         rehearsed = rules == null ? null : new Judge(rules, rules.blocksOf(identities), true);
         UseRecord record = state.record();
-        // Local access is not recorded, so that an operator's reads hide no unused subtree.
-        boolean local = identities.stream().anyMatch(id -> id.scheme().equals(Acls.LOCAL_SCHEME));
-        recorder = record == null || local ? null : new Recorder(record);
+        recorder = record == null || isLocal() ? null : new Recorder(record);
+    }
+
+    /** Local access is not recorded, so that an operator's reads hide no unused subtree. */
+    private boolean isLocal() {
+        return identities.stream().anyMatch(id -> id.scheme().equals(Acls.LOCAL_SCHEME));
     }
 
     /** Whether the rules are still the same. */
@@ -84,7 +87,7 @@ public final class ClientAccess {
         if (recorder != null) {
             try {
                 if (request.op().effect() == Effect.Read.RESTORES_WATCHES) {
-                    RequestNeeds.restoredWatches(request, recorder);
+                    RequestNeeds.restoredWatches(request, ifAllowed(recorder));
                 } else {
                     RequestNeeds.all(request, recorder);
                 }
@@ -96,17 +99,50 @@ public final class ClientAccess {
 
     /** Whether the client may get a watch event for this path. It counts a refusal. */
     public boolean admitsEvent(String path) {
-        if (enforced != null && !enforced.admitsEvent(path)) {
+        if (enforced != null && !enforced.admits(Refusals.EVENT, path, Need.WATCH)) {
             return false;
         }
         if (rehearsed != null) {
-            rehearsed.admitsEvent(path);
+            rehearsed.admits(Refusals.EVENT, path, Need.WATCH);
         }
         return true;
     }
 
-    /** Records a watch or an ephemeral that the client has now. */
-    public void holds(String path, Need need) {
+    /** Adds this client to a list of the connected clients. */
+    public void addTo(UseRecord connected) {
+        if (!isLocal()) {
+            connected.addClient(key());
+        }
+    }
+
+    /** Adds a watch or an ephemeral that the client has now to that list, and to the record. */
+    public void holds(String path, Need need, UseRecord connected) {
+        if (!isLocal()) {
+            RequestNeeds.visit(path, need, ifAllowed(new Recorder(connected)));
+        }
+        if (recorder != null) {
+            RequestNeeds.visit(path, need, ifAllowed(recorder));
+        }
+    }
+
+    /** Anybody can restore any watch, so only a watch that the rules allow is a use. */
+    private RequestNeeds.Visitor ifAllowed(Recorder target) {
+        return (path, from, end, need) ->
+                (enforced != null && !enforced.visit(path, from, end, need))
+                        || target.visit(path, from, end, need);
+    }
+
+    /**
+     * Counts a read that is no request of a session, for the refusals, the rehearsal and the
+     * record.
+     */
+    public void tried(String path, Need need) {
+        if (enforced != null && !enforced.admits(need.word(), path, need)) {
+            return;
+        }
+        if (rehearsed != null) {
+            rehearsed.admits(need.word(), path, need);
+        }
         if (recorder != null) {
             RequestNeeds.visit(path, need, recorder);
         }
@@ -152,10 +188,10 @@ public final class ClientAccess {
             }
         }
 
-        boolean admitsEvent(String path) {
-            boolean allowed = RequestNeeds.visit(path, Need.WATCH, this);
+        boolean admits(String action, String path, Need need) {
+            boolean allowed = RequestNeeds.visit(path, need, this);
             if (!allowed) {
-                count("event", path, Need.WATCH);
+                count(action, path, need);
             }
             return allowed;
         }

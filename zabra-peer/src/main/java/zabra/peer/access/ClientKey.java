@@ -1,10 +1,10 @@
 package zabra.peer.access;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.protocol.Id;
 import zabra.tree.acl.Acls;
@@ -25,6 +25,7 @@ public record ClientKey(Optional<Network> network, List<String> logins) {
     public static final String ANY_LOGIN = "any login";
 
     private static final Set<String> PROVEN = Set.of("sasl", "san", "x509");
+    private static final String CONSOLE = "(console)";
     private static final int LOGINS_MAX = 4;
     private static final int LOGIN_CHARS_MAX = 500;
 
@@ -67,11 +68,41 @@ public record ClientKey(Optional<Network> network, List<String> logins) {
         return 500 + logins.stream().mapToLong(login -> 60 + 6L * login.length()).sum();
     }
 
+    public boolean isAdministrator() {
+        return logins.contains(ADMINISTRATOR);
+    }
+
+    /** Whether a full record has made this key from several others. */
+    public boolean isMerged() {
+        return logins.contains(ANY_LOGIN) || !network.map(Network::isSingle).orElse(true);
+    }
+
+    /** The address and the logins. */
+    public List<String> identities() {
+        return Stream.concat(network.map(Network::identity).stream(), logins.stream()).toList();
+    }
+
     /** The name to display. The caller must escape control characters. */
     public String name() {
-        String name =
-                Stream.concat(network.map(Network::identity).stream(), logins.stream())
-                        .collect(Collectors.joining(" "));
-        return name.isEmpty() ? "(console)" : name;
+        return identities().isEmpty() ? CONSOLE : String.join(" ", identities());
+    }
+
+    /**
+     * Reads a {@link #name}. A client chooses its digest name, so no other login can follow one.
+     */
+    public static ClientKey parse(String name) {
+        List<String> parts = new ArrayList<>();
+        for (String part : name.split(" (?=digest:)", -1)) {
+            parts.addAll(
+                    List.of(
+                            part.split(
+                                    " (?=(sasl|san|x509):)", part.startsWith("digest:") ? 1 : -1)));
+        }
+        Optional<Network> network =
+                name.startsWith("ip:")
+                        ? Network.parse(parts.removeFirst().substring(3))
+                        : Optional.empty();
+        parts.remove(CONSOLE);
+        return new ClientKey(network, parts);
     }
 }

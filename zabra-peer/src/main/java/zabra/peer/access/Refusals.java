@@ -14,6 +14,9 @@ public final class Refusals {
     /** Stands for a client's further paths. */
     public static final String OTHER_PATHS = "(other paths)";
 
+    /** The action of a watch event. */
+    public static final String EVENT = "event";
+
     private static final int ROWS_MAX = 2_000;
     private static final int CLIENT_ROWS_MAX = 50;
     private static final long LOG_PAUSE_MILLIS = 60_000;

@@ -145,6 +145,28 @@ public final class Rules {
                         allows(own, "/any", Need.CREATE) || allows(own, "/any", Need.DELETE));
     }
 
+    /** The blocks of a recorded client. The record has no hashes, so a digest name is enough. */
+    public int[] blocksOf(ClientKey key) {
+        Stream<String> withHashes =
+                key.logins().stream()
+                        .filter(login -> login.startsWith("digest:"))
+                        .flatMap(login ->
+                                blocks.stream()
+                                        .flatMap(block -> block.clients().stream())
+                                        .filter(client -> client.startsWith(login + ":")));
+        return blocksOf(
+                Stream.concat(key.identities().stream(), withHashes)
+                        .map(identity -> identity.split(":", 2))
+                        .filter(parts -> parts.length == 2)
+                        .map(parts -> new Id(parts[0], parts[1]))
+                        .toList());
+    }
+
+    /** Whether the need is allowed below this path, for znodes that no line names. */
+    public boolean allowsInAnyChild(int[] own, String path, Need need) {
+        return allows(own, need.reachesBelow() ? path : Paths.child(path, "."), need);
+    }
+
     /** The name of a client's first block; empty if it has none. */
     String firstBlock(int[] own) {
         return own.length == 0 ? "" : blocks.get(own[0]).name();

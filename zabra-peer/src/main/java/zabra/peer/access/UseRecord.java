@@ -22,7 +22,20 @@ public final class UseRecord {
      * @param below on some znodes of its subtree
      * @param last milliseconds since 1970
      */
-    public record Use(String path, List<String> here, List<String> below, long last) {}
+    public record Use(String path, List<String> here, List<String> below, long last) {
+        public int needs() {
+            return Need.of(here) | Need.of(below);
+        }
+
+        /** This use without the needs that the two sets lack. */
+        public Use only(int onZnode, int onDescendants) {
+            return new Use(
+                    path,
+                    Need.words(Need.of(here) & onZnode),
+                    Need.words(Need.of(below) & onDescendants),
+                    last);
+        }
+    }
 
     /** The uses of one {@link ClientKey}. The address is empty if the key has none. */
     public record Client(String address, List<String> logins, List<Use> uses) {
@@ -90,6 +103,11 @@ public final class UseRecord {
                 to == from ? Paths.ROOT : new String(path, from, to - from, StandardCharsets.UTF_8);
         boolean below = need.reachesBelow() || to < end;
         return add(key, text, below ? 0 : need.bit(), below ? need.bit() : 0, nowMillis);
+    }
+
+    /** Records a client that may have used nothing. */
+    synchronized void addClient(ClientKey key) {
+        add(key, Paths.ROOT, 0, 0, 0);
     }
 
     /** Adds what an earlier process has recorded. */

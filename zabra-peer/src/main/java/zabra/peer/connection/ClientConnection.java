@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import zabra.peer.access.ClientAccess;
 import zabra.peer.access.Need;
+import zabra.peer.access.UseRecord;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OutputBatch;
 import zabra.peer.exchange.ReplicaMessage;
@@ -111,14 +112,20 @@ public final class ClientConnection implements ClientHandle.Connection {
      * Records the client's watches and ephemerals as uses of their paths. It may have made them
      * long ago, and will make them again in its next session. Any thread that does not hold the
      * tree lock.
+     *
+     * @param connected gets the same, and also a client that has neither
      */
-    public void recordWatchesAndEphemerals() {
+    public void recordWatchesAndEphemerals(UseRecord connected) {
         SharedState shared = scheduler.context.shared;
         ClientAccess access = shared.access().of(identities());
+        if (session() != null) {
+            access.addTo(connected);
+        }
         for (String path : shared.watches().pathsOf(handle)) {
             access.holds(
                     path,
-                    shared.watches().hasRecursive(path, handle) ? Need.READ_SUBTREE : Need.WATCH);
+                    shared.watches().hasRecursive(path, handle) ? Need.READ_SUBTREE : Need.WATCH,
+                    connected);
         }
         List<String> ephemerals =
                 shared.treeLock()
@@ -126,7 +133,7 @@ public final class ClientConnection implements ClientHandle.Connection {
                                 shared.tree().isUnloaded()
                                         ? List.of()
                                         : shared.tree().ephemerals(sessionId()));
-        ephemerals.forEach(path -> access.holds(path, Need.CREATE_EPHEMERAL));
+        ephemerals.forEach(path -> access.holds(path, Need.CREATE_EPHEMERAL, connected));
     }
 
     public ConnectionStats stats() {

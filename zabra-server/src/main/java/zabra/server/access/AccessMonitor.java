@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import zabra.network.client.ClientListener;
 import zabra.network.timer.PeriodicTask;
@@ -12,9 +13,11 @@ import zabra.peer.Peer;
 import zabra.peer.access.AccessState;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.StoredAccess;
-import zabra.peer.connection.ClientConnection;
+import zabra.peer.access.UseRecord;
 import zabra.peer.port.Clock;
+import zabra.protocol.Acl;
 import zabra.protocol.Paths;
+import zabra.server.checklist.RootAcl;
 import zabra.server.events.Timeline;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.reports.AccessReports;
@@ -35,7 +38,11 @@ public final class AccessMonitor implements AutoCloseable {
     private static final int CHILDREN_BYTES_MAX = 500_000;
     private static final int CHILD_BYTES = 40;
 
+    /** The details of more children would make the report too large. */
+    private static final int DETAILS_MAX = 2_000;
+
     private final Peer peer;
+    private final ClientListener listener;
     private final Clock clock;
     private final RecordKeeper keeper;
     private final MemberCheck check;
@@ -53,9 +60,8 @@ public final class AccessMonitor implements AutoCloseable {
             Clock clock) {
         this.peer = peer;
         this.clock = clock;
-        Runnable recordClients =
-                () -> listener.connections().forEach(ClientConnection::recordWatchesAndEphemerals);
-        keeper = new RecordKeeper(peer.access(), clock, snapshotDirectory, recordClients);
+        this.listener = listener;
+        keeper = new RecordKeeper(peer.access(), clock, snapshotDirectory, this::recordConnections);
         check = new MemberCheck(peer, status, members, clock);
         log = new AccessLog(clock, timeline);
     }
@@ -90,7 +96,24 @@ public final class AccessMonitor implements AutoCloseable {
     }
 
     public AccessReports.Uses uses() {
-        return new AccessReports.Uses(keeper.clients());
+        UseRecord connected = recordConnections();
+        return new AccessReports.Uses(
+                keeper.clients(), Optional.of(connected.clients()), Optional.of(operators()));
+    }
+
+    private List<String> operators() {
+        ZnodeView root = new ZnodeView();
+        List<Acl> acl =
+                peer.readTree(tree ->
+                        !tree.isUnloaded() && tree.find(Paths.ROOT, root) ? root.acl() : List.of());
+        return RootAcl.owners(acl, id -> !peer.access().of(List.of(id)).isAdministrator());
+    }
+
+    /** Adds the watches and ephemerals of all connections to the record, and returns them. */
+    private UseRecord recordConnections() {
+        UseRecord connected = peer.access().newRecord();
+        listener.connections().forEach(each -> each.recordWatchesAndEphemerals(connected));
+        return connected;
     }
 
     public Refusals.Report refused() {
@@ -142,9 +165,27 @@ public final class AccessMonitor implements AutoCloseable {
                 names.stream()
                         .sorted()
                         .map(name ->
-                                new Child(name, 1L + tree.countDescendants(parent + "/" + name)))
+                                new Child(
+                                        name,
+                                        1L + tree.countDescendants(parent + "/" + name),
+                                        names.size() > DETAILS_MAX
+                                                ? Optional.empty()
+                                                : details(tree, parent + "/" + name)))
                         .toList(),
                 view.childCount() - names.size());
+    }
+
+    private static Optional<AccessReports.Details> details(DataTree tree, String path) {
+        ZnodeView view = new ZnodeView();
+        // The znodes that every tree has were never created.
+        return tree.find(path, view) && view.czxid() != 0
+                ? Optional.of(
+                        new AccessReports.Details(
+                                "0x" + Long.toHexString(view.czxid()),
+                                view.ctime(),
+                                Math.max(0, view.dataLength()),
+                                view.isEphemeral()))
+                : Optional.empty();
     }
 
     /** Call it when the clients are gone. It waits two seconds for a disk that hangs. */

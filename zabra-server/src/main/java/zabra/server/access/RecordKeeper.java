@@ -103,14 +103,9 @@ final class RecordKeeper {
         return gaps;
     }
 
-    /** The record, with the watches and ephemerals that the clients have now. */
     List<UseRecord.Client> clients() {
         UseRecord now = state().record();
-        if (now == null) {
-            return List.of();
-        }
-        recordClients.run();
-        return now.clients();
+        return now == null ? List.of() : now.clients();
     }
 
     /** Saves new uses within seconds, and later times of known uses once a minute. */

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.Paths;
@@ -32,15 +32,7 @@ public final class RootAcl {
 
     /** Empty if this ACL made no administrator with this configuration. */
     public static Optional<String> warning(ServerConfig config, List<Acl> root) {
-        String names =
-                root.stream()
-                        .map(Acl::id)
-                        .filter(id -> !id.equals(Id.ANYONE))
-                        .distinct()
-                        .filter(id -> hasAll(root, id))
-                        .limit(NAMES_MAX)
-                        .map(RootAcl::name)
-                        .collect(Collectors.joining(", "));
+        String names = String.join(", ", owners(root, _ -> true));
         return names.isEmpty() || !counted(config)
                 ? Optional.empty()
                 : Optional.of(
@@ -50,6 +42,19 @@ public final class RootAcl {
                                 + " limit, because any client may have set it. Write those whom you"
                                 + " trust into load.administrators, as zabra shell getAcl / shows"
                                 + " them");
+    }
+
+    /** The first names of the wanted identities to which this ACL gives all permissions. */
+    public static List<String> owners(List<Acl> root, Predicate<Id> wanted) {
+        return root.stream()
+                .map(Acl::id)
+                .filter(id -> !id.equals(Id.ANYONE))
+                .distinct()
+                .filter(id -> hasAll(root, id))
+                .filter(wanted)
+                .limit(NAMES_MAX)
+                .map(RootAcl::name)
+                .toList();
     }
 
     /** The warning for the data on disk. It changes no file, so a server may be running. */

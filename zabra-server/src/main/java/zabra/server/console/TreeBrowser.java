@@ -42,6 +42,7 @@ public final class TreeBrowser {
      */
     synchronized JsonObject list(String path, NameFilter filter, String after, List<Id> identities)
             throws ApiException {
+        access.of(identities).tried(path, Need.READ);
         ChildPage page = new ChildPage(filter, after);
         ZnodeView view = new ZnodeView();
         if (!visit(path, view, identities, page, () -> false)) {
@@ -61,6 +62,7 @@ public final class TreeBrowser {
 
     /** The first znodes at any depth whose names match. Their names are relative to the path. */
     synchronized JsonObject search(String path, NameFilter filter, List<Id> identities) {
+        access.of(identities).tried(path, Need.READ);
         NameSearch search = new NameSearch(path, filter);
         ZnodeView view = new ZnodeView();
         int unreadable = 0;

@@ -1,6 +1,7 @@
 package zabra.server.reports;
 
 import java.util.List;
+import java.util.Optional;
 import zabra.peer.access.UseRecord;
 
 /**
@@ -54,8 +55,18 @@ public interface AccessReports {
     /** The report {@code /rules}. A text is empty if there are no such rules. */
     record Texts(long watchedSince, String enforced, String rehearsed) {}
 
-    /** The report {@code /uses}. */
-    record Uses(List<UseRecord.Client> clients) {}
+    /**
+     * The report {@code /uses}.
+     *
+     * @param connected the clients with a session now, and their watches and ephemerals, also if
+     *     the server does not watch; empty from 0.4.0
+     * @param operators whom the root's ACL admits to the admin server's commands, except
+     *     administrators
+     */
+    record Uses(
+            List<UseRecord.Client> clients,
+            Optional<List<UseRecord.Client>> connected,
+            Optional<List<String>> operators) {}
 
     /**
      * The report {@code /children}.
@@ -64,6 +75,9 @@ public interface AccessReports {
      */
     record Children(List<Child> children, long more) {}
 
-    /** {@code znodes} counts the child, too. */
-    record Child(String name, long znodes) {}
+    /** {@code znodes} counts the child, too. Zabra 0.4.0 sends no details. */
+    record Child(String name, long znodes, Optional<Details> details) {}
+
+    /** When a znode was created, and the length of its data. */
+    record Details(String czxid, long time, int bytes, boolean ephemeral) {}
 }

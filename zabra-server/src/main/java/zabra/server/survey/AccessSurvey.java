@@ -3,6 +3,7 @@ package zabra.server.survey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,11 @@ public final class AccessSurvey {
     /** Why each server's reports are missing. */
     private final Map<Long, String> missing = new TreeMap<>();
 
+    /** The reports of the servers that have answered. Empty until they are needed. */
+    private final Map<Long, AccessReports.Uses> uses = new TreeMap<>();
+
+    private final Map<String, AccessReports.Children> listings = new HashMap<>();
+
     /** Asks all members for their states. */
     public AccessSurvey(ReportSource source) throws IOException {
         this.source = source;
@@ -82,12 +88,16 @@ public final class AccessSurvey {
         return List.copyOf(all.values());
     }
 
-    /** Of the members with the newest rules, one that has a leader or followers. */
+    /**
+     * Of the members with the newest rules, one that has a leader or followers, and reports most.
+     */
     private Member newest() {
         return members.stream()
                 .filter(Member::hasAnswered)
                 .max(
                         Comparator.comparingLong((Member each) -> each.state().zxid())
+                                .thenComparing(each -> !each.state().connected().isEmpty())
+                                .thenComparing(each -> !isOlder(each.server()))
                                 .thenComparingInt(each -> each.state().connected().size()))
                 .orElseThrow();
     }
@@ -97,7 +107,12 @@ public final class AccessSurvey {
     }
 
     public AccessReports.Children children(String path) throws IOException {
-        return source.call(newest().server(), Operations.ACCESS_CHILDREN.with(path));
+        AccessReports.Children children = listings.get(path);
+        if (children == null) {
+            children = source.call(newest().server(), Operations.ACCESS_CHILDREN.with(path));
+            listings.put(path, children);
+        }
+        return children;
     }
 
     public List<Member> members() {
@@ -143,12 +158,12 @@ public final class AccessSurvey {
                 .toList();
     }
 
-    private <R extends Record> List<R> askEach(Operation<Reports.None, R> operation) {
-        List<R> reports = new ArrayList<>();
+    private <R extends Record> Map<Long, R> askEach(Operation<Reports.None, R> operation) {
+        Map<Long, R> reports = new TreeMap<>();
         for (Member member : members) {
             try {
                 if (member.hasAnswered()) {
-                    reports.add(source.call(member.server(), operation.call()));
+                    reports.put(member.server(), source.call(member.server(), operation.call()));
                 }
             } catch (IOException e) {
                 missing.put(member.server(), String.valueOf(e.getMessage()));
@@ -159,9 +174,39 @@ public final class AccessSurvey {
 
     /** The records of all servers. A client appears once for each server that it has used. */
     public List<UseRecord.Client> clients() {
-        return askEach(Operations.ACCESS_USES).stream()
-                .flatMap(uses -> uses.clients().stream())
+        return uses().values().stream().flatMap(each -> each.clients().stream()).toList();
+    }
+
+    /** The clients with a session now, except those of the {@link #olderServers}. */
+    public List<UseRecord.Client> connected() {
+        return uses().values().stream()
+                .flatMap(each -> each.connected().orElse(List.of()).stream())
                 .toList();
+    }
+
+    /** See {@link AccessReports.Uses}. */
+    public List<String> operators() {
+        return uses().values().stream()
+                .flatMap(each -> each.operators().orElse(List.of()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The servers that run 0.4.0, which reports neither quiet clients nor details of znodes. */
+    public List<Long> olderServers() {
+        return uses().keySet().stream().filter(this::isOlder).toList();
+    }
+
+    private boolean isOlder(long sid) {
+        AccessReports.Uses report = uses.get(sid);
+        return report != null && report.connected().isEmpty();
+    }
+
+    private Map<Long, AccessReports.Uses> uses() {
+        if (uses.isEmpty()) {
+            uses.putAll(askEach(Operations.ACCESS_USES));
+        }
+        return uses;
     }
 
     /** What the rules have refused since the last trial began. */
@@ -172,7 +217,7 @@ public final class AccessSurvey {
     private Refusals.Report refusals(Operation<Reports.None, Refusals.Report> operation) {
         Map<List<String>, Refusals.Row> rows = new LinkedHashMap<>();
         long dropped = 0;
-        for (Refusals.Report report : askEach(operation)) {
+        for (Refusals.Report report : askEach(operation).values()) {
             dropped += report.dropped();
             for (Refusals.Row row : report.rows()) {
                 rows.merge(
@@ -228,9 +273,7 @@ public final class AccessSurvey {
                     byClient.computeIfAbsent(
                             Printable.line(client.key().name()), _ -> new TreeMap<>());
             for (UseRecord.Use use : client.uses()) {
-                Total total =
-                        new Total(
-                                use.path(), Need.of(use.here()) | Need.of(use.below()), use.last());
+                Total total = new Total(use.path(), use.needs(), use.last());
                 byTop.merge(use.path().split("/", 3)[1], total, Total::plus);
             }
         }

@@ -6,6 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.TreeRules;
 import zabra.server.reports.AccessReports.Gap;
@@ -16,6 +17,7 @@ import zabra.tools.text.Table;
 /** The output of {@code zabra access} for people. */
 public final class AccessText {
     private static final int ROWS_MAX = 100;
+    private static final int NAMES_MAX = 12;
     private static final Dates TIME =
             new Dates(
                     DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")
@@ -42,6 +44,23 @@ public final class AccessText {
                         ? ""
                         : "" + parts[first + 1] + "dhms".charAt(first + 1);
         return "" + parts[first] + "dhms".charAt(first) + rest;
+    }
+
+    /** The first names, and the number of the others. */
+    static String list(Stream<String> names) {
+        List<String> all = names.distinct().toList();
+        return String.join(", ", all.subList(0, Math.min(all.size(), NAMES_MAX)))
+                + (all.size() > NAMES_MAX ? " and " + (all.size() - NAMES_MAX) + " more" : "");
+    }
+
+    /** The first warnings, and the number of the others. */
+    public static List<String> first(List<String> warnings) {
+        List<String> shown =
+                new ArrayList<>(warnings.subList(0, Math.min(warnings.size(), ROWS_MAX)));
+        if (warnings.size() > ROWS_MAX) {
+            shown.add("and " + (warnings.size() - ROWS_MAX) + " more warnings, which --json shows");
+        }
+        return shown;
     }
 
     /** Such as {@code 3 blocks protect /}. */

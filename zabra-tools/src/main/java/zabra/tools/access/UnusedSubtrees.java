@@ -11,10 +11,6 @@ import zabra.server.reports.AccessReports;
 
 /** Finds the largest subtrees in which the record has no recent use. It changes nothing. */
 public final class UnusedSubtrees {
-    /** The children of a znode. */
-    public interface Tree {
-        AccessReports.Children children(String path) throws IOException, InterruptedException;
-    }
 
     /**
      * One subtree.
@@ -30,12 +26,12 @@ public final class UnusedSubtrees {
      */
     public record Found(List<Row> unused, long notExamined) {}
 
-    private final Tree tree;
+    private final ZnodeTree tree;
     private final long beforeMillis;
     private final List<Row> rows = new ArrayList<>();
     private long notExamined;
 
-    private UnusedSubtrees(Tree tree, long beforeMillis) {
+    private UnusedSubtrees(ZnodeTree tree, long beforeMillis) {
         this.tree = tree;
         this.beforeMillis = beforeMillis;
     }
@@ -43,8 +39,8 @@ public final class UnusedSubtrees {
     /**
      * @param beforeMillis a use before this time does not count; at least 1
      */
-    public static Found find(List<UseRecord.Client> clients, Tree tree, long beforeMillis)
-            throws IOException, InterruptedException {
+    public static Found find(List<UseRecord.Client> clients, ZnodeTree tree, long beforeMillis)
+            throws IOException {
         UseTree<String> root = new UseTree<>(Paths.ROOT);
         clients.forEach(client -> client.uses().forEach(use -> root.add("", use)));
         UnusedSubtrees search = new UnusedSubtrees(tree, beforeMillis);
@@ -57,8 +53,7 @@ public final class UnusedSubtrees {
     /**
      * @param inherited the last use that may have been anywhere below an ancestor
      */
-    private void visit(UseTree<String> node, long inherited)
-            throws IOException, InterruptedException {
+    private void visit(UseTree<String> node, long inherited) throws IOException {
         long anywhere = Math.max(inherited, node.lastBelow);
         if (anywhere >= beforeMillis) {
             return;
@@ -70,7 +65,7 @@ public final class UnusedSubtrees {
             String path = Paths.child(node.path, child.name());
             UseTree<String> used = node.children.get(child.name());
             long last = Math.max(anywhere, used == null ? 0 : used.lastOfAll());
-            if (path.equals("/zookeeper")) {
+            if (UseTree.isSystem(path)) {
                 continue;
             }
             if (used == null || last < beforeMillis) {

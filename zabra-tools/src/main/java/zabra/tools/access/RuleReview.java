@@ -1,0 +1,188 @@
+package zabra.tools.access;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import zabra.peer.access.ClientKey;
+import zabra.peer.access.Need;
+import zabra.peer.access.RuleText;
+import zabra.peer.access.RuleWarnings;
+import zabra.peer.access.Rules;
+import zabra.peer.access.UseRecord;
+import zabra.peer.access.UseRecord.Client;
+import zabra.protocol.Paths;
+import zabra.protocol.Printable;
+import zabra.server.reports.AccessReports;
+import zabra.server.survey.AccessSurvey;
+
+/** Says who would lose access under given rules, and which subtrees nobody could use. */
+public final class RuleReview {
+    private final Rules rules;
+    private final ZnodeTree tree;
+    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> named = new TreeSet<>();
+
+    private RuleReview(Rules rules, ZnodeTree tree) {
+        this.rules = rules;
+        this.tree = tree;
+    }
+
+    /**
+     * Reviews rules with all that the servers know. A failure is one more warning.
+     *
+     * @param source names the rules in a warning about one of their lines
+     */
+    public static List<String> of(String rules, String source, AccessSurvey survey)
+            throws InterruptedException {
+        List<String> warnings = new ArrayList<>(ofLines(rules, source, survey));
+        try {
+            warnings.addAll(ofServers(survey));
+            warnings.addAll(of(RuleText.parse(rules), KnownClients.of(survey), survey::children));
+        } catch (IOException | IllegalArgumentException e) {
+            warnings.add(Printable.line("Cannot check who loses access: " + e.getMessage()));
+        }
+        return warnings;
+    }
+
+    /** Names only the lines that seem to be mistyped. */
+    public static List<String> ofLines(String rules, String source, AccessSurvey survey)
+            throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        RuleWarnings.Tree tree =
+                path -> {
+                    AccessReports.Children all = survey.children(Paths.parent(path));
+                    boolean found =
+                            all.children().stream()
+                                    .anyMatch(child -> child.name().equals(Paths.name(path)));
+                    if (!found && all.more() > 0) {
+                        warnings.add(path + " has too many siblings to check whether it exists");
+                    }
+                    return found || all.more() > 0;
+                };
+        try {
+            warnings.addAll(RuleWarnings.of(rules, Optional.of(tree)));
+        } catch (IOException | IllegalArgumentException e) {
+            warnings.add("cannot check the lines: " + e.getMessage());
+        }
+        return warnings.stream().map(warning -> Printable.line(source + ": " + warning)).toList();
+    }
+
+    /** The warnings that hold for any rules. */
+    public static List<String> ofServers(AccessSurvey survey) {
+        return Stream.concat(
+                        survey.olderServers().stream()
+                                .map(sid ->
+                                        "Server "
+                                                + sid
+                                                + " runs Zabra 0.4.0, which reports neither quiet"
+                                                + " clients nor the age of znodes. More clients may"
+                                                + " lose access."),
+                        survey.operators().stream()
+                                .map(name ->
+                                        Printable.line(name)
+                                                + " has all permissions on /, but under rules the"
+                                                + " admin server's snapshot and restore need an"
+                                                + " entry in load.administrators."))
+                .toList();
+    }
+
+    /** Returns one printable line for each finding. */
+    static List<String> of(Rules rules, KnownClients clients, ZnodeTree tree) throws IOException {
+        RuleReview review = new RuleReview(rules, tree);
+
+        review.findRefusals(clients.refused(), " was refused, and these rules also refuse it: ");
+        review.findRefusals(
+                Stream.concat(clients.recorded().stream(), clients.connected().stream()).toList(),
+                " loses access that it has used: ");
+        review.findQuietClients(clients);
+        review.findClosedSubtrees(Paths.ROOT);
+        return review.warnings.stream().map(Printable::line).toList();
+    }
+
+    private void findRefusals(List<Client> clients, String verdict) {
+        Map<String, Map<String, Integer>> lost = new TreeMap<>();
+        for (Client client : clients) {
+            ClientKey key = client.key();
+            int[] blocks = rules.blocksOf(key);
+            for (UseRecord.Use use : client.uses()) {
+                int needs = KnownClients.refusedPart(rules, blocks, use).needs();
+                if (needs != 0 && !key.isAdministrator()) {
+                    lost.computeIfAbsent(key.name(), _ -> new TreeMap<>())
+                            .merge(
+                                    use.path(),
+                                    Need.permissions(needs),
+                                    (some, more) -> some | more);
+                }
+            }
+        }
+        named.addAll(lost.keySet());
+        lost.forEach((client, paths) ->
+                warnings.add(
+                        client
+                                + verdict
+                                + AccessText.list(
+                                        paths.entrySet().stream()
+                                                .map(each ->
+                                                        RuleText.words(each.getValue())
+                                                                + " "
+                                                                + each.getKey()))
+                                + "."));
+    }
+
+    private void findQuietClients(KnownClients clients) {
+        clients.connected().stream()
+                .map(Client::key)
+                .filter(key -> !key.isAdministrator() && rules.blocksOf(key).length == 0)
+                .map(ClientKey::name)
+                .filter(name -> !named.contains(name))
+                .distinct()
+                .sorted()
+                .forEach(name ->
+                        warnings.add(
+                                name
+                                        + " is connected, but no block names it. It cannot use "
+                                        + AccessText.list(
+                                                rules.protectedPaths().stream()
+                                                        .map(path ->
+                                                                path.equals(Paths.ROOT)
+                                                                        ? "any znode"
+                                                                        : path))
+                                        + "."));
+    }
+
+    /** It descends only along the paths that the rules name. */
+    private void findClosedSubtrees(String parent) throws IOException {
+        int[] all = IntStream.range(0, rules.blockCount()).toArray();
+        if (rules.allowsInAnyChild(all, parent, Need.STAT)
+                && rules.protectedPaths().stream().noneMatch(path -> Paths.isIn(path, parent))) {
+            return;
+        }
+        AccessReports.Children children = tree.children(parent);
+        for (AccessReports.Child child : children.children()) {
+            String path = Paths.child(parent, child.name());
+            if (UseTree.isSystem(path)) {
+                continue;
+            }
+            if (!rules.allows(all, path, Need.STAT)) {
+                warnings.add(
+                        "No client can use "
+                                + path
+                                + " ("
+                                + child.znodes()
+                                + (child.znodes() == 1 ? " znode)." : " znodes)."));
+            } else if (child.znodes() > 1) {
+                findClosedSubtrees(path);
+            }
+        }
+        if (children.more() > 0) {
+            warnings.add(children.more() + " children of " + parent + " were not examined.");
+        }
+    }
+}

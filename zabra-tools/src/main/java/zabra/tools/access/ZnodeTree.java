@@ -1,0 +1,10 @@
+package zabra.tools.access;
+
+import java.io.IOException;
+import zabra.server.reports.AccessReports;
+
+/** The tree as the servers have it now. */
+public interface ZnodeTree {
+    /** A znode that does not exist has no children. */
+    AccessReports.Children children(String path) throws IOException;
+}
