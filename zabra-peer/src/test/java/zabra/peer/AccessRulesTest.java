@@ -472,6 +472,6 @@ final class AccessRulesTest {
         stranger.connection.recordWatchesAndEphemerals(connected);
         assertThat(state().record().clients()).isEmpty();
         assertThat(connected.clients().getFirst().logins()).containsExactly("digest:eve");
-        assertThat(connected.clients().getFirst().uses()).isEmpty();
+        assertThat(connected.clients().getFirst().uses()).hasSize(1);
     }
 }

@@ -199,7 +199,8 @@ record AccessViews(Report report, AccessLine line) {
                             + ", which is less than --for");
         }
         UnusedSubtrees.Found found =
-                UnusedSubtrees.find(KnownClients.of(survey).all(), survey::children, before);
+                UnusedSubtrees.find(
+                        KnownClients.of(survey).recordedOrRefused(), survey::children, before);
         List<String> lines = new ArrayList<>();
         lines.add(
                 "The record covers "

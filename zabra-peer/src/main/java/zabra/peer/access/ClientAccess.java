@@ -118,7 +118,7 @@ public final class ClientAccess {
     /** Adds a watch or an ephemeral that the client has now to that list, and to the record. */
     public void holds(String path, Need need, UseRecord connected) {
         if (!isLocal()) {
-            RequestNeeds.visit(path, need, ifAllowed(new Recorder(connected)));
+            RequestNeeds.visit(path, need, new Recorder(connected));
         }
         if (recorder != null) {
             RequestNeeds.visit(path, need, ifAllowed(recorder));

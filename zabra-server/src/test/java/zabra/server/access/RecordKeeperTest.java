@@ -70,11 +70,11 @@ class RecordKeeperTest implements Clock {
     @Test
     void theRecordAndTheRehearsalSurviveRestartsWhichAreGaps() {
         RecordKeeper first = start(100, 100);
-        access.of(CLIENT).holds("/a", Need.READ);
+        access.of(CLIENT).holds("/a", Need.READ, access.newRecord());
         access.of(CLIENT).admitsEvent("/a");
         first.stop();
         RecordKeeper second = start(200, 100);
-        access.of(CLIENT).holds("/b", Need.READ);
+        access.of(CLIENT).holds("/b", Need.READ, access.newRecord());
         second.saveIfDue();
         RecordKeeper third = start(300, 100);
         assertThat(paths(third)).containsExactly("/a", "/b");
@@ -86,7 +86,7 @@ class RecordKeeperTest implements Clock {
     @Test
     void aFileOfAnotherWatchOrADamagedOneCountsAsNoRecord() throws IOException {
         RecordKeeper first = start(100, 100);
-        access.of(CLIENT).holds("/a", Need.READ);
+        access.of(CLIENT).holds("/a", Need.READ, access.newRecord());
         first.stop();
         RecordKeeper second = start(300, 200);
         assertThat(paths(second)).isEmpty();

@@ -48,7 +48,12 @@ public record KnownClients(List<Client> recorded, List<Client> connected, List<C
                 Paths.isValid(row.path()) ? List.of(use) : List.of());
     }
 
-    public List<Client> all() {
+    /** The clients whose requests show that somebody needs a znode. */
+    public List<Client> recordedOrRefused() {
+        return Stream.concat(recorded.stream(), refused.stream()).toList();
+    }
+
+    List<Client> all() {
         return Stream.of(recorded, connected, refused).flatMap(List::stream).toList();
     }
 

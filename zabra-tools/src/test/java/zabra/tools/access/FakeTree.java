@@ -39,7 +39,7 @@ final class FakeTree implements ZnodeTree {
                                         znodes.keySet().stream()
                                                 .filter(other -> Paths.isIn(other, path))
                                                 .count(),
-                                        Optional.of(znodes.get(path))))
+                                        Optional.ofNullable(znodes.get(path))))
                         .toList(),
                 0);
     }

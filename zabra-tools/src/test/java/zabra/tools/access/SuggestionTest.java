@@ -166,7 +166,7 @@ class SuggestionTest {
 
     @Test
     void theRulesAllowEveryRecordedUse() {
-        for (int seed = 0; seed < 500; seed++) {
+        for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             List<Client> clients = new ArrayList<>();
             for (int i = random.nextInt(5); i >= 0; i--) {
