@@ -160,6 +160,7 @@ final class ConfigTest {
                 "config: {maxSessionTimeout: 90000, 4lw.commands.whitelist: '*'} | false",
                 "config: {maxClientCnxns: many} | true",
                 "config: {minSessionTimeout: 90000} | true",
+                "config: {member.admit: listed} | false",
                 "config: {syncLimit: 6} | true"
             })
     void onlyValidLiveKeysLeaveThePodsAlone(String values, boolean replaced) throws Exception {
