@@ -88,16 +88,23 @@ server.{{ add 101 $i }}={{ $full }}-observer-{{ $i }}.{{ $domain }}:2888:3888:ob
 {{- if and $console.enabled $console.hosts -}}true{{- end -}}
 {{- end -}}
 
+{{/* Not empty unless the image is too old for config.watch. */}}
+{{- define "zabra.reloads" -}}
+{{- if not (regexMatch "^0\\.[1-4]\\." (toString .Values.image.tag)) -}}true{{- end -}}
+{{- end -}}
+
 {{/*
 What a pod must be replaced for. The servers learn from each other who votes, so a pod stays when only the number of
-replicas changes. The servers reload the live keys themselves, unless they are too old for that, or the bounds of the
-session timeout contradict each other.
+replicas changes. The servers reload the live keys themselves, unless these keys may contradict each other.
 */}}
 {{- define "zabra.configOfPods" -}}
 {{- $config := include "zabra.config" . -}}
 {{- $min := regexFind "\nminSessionTimeout=.*" $config | trimPrefix "\nminSessionTimeout=" | int -}}
 {{- $max := regexFind "\nmaxSessionTimeout=.*" $config | trimPrefix "\nmaxSessionTimeout=" | int -}}
-{{- if and (le $min $max) (not (regexMatch "^0\\.[1-4]\\." (toString .Values.image.tag))) -}}
+{{- $noScheme := and (contains "\nenforce.auth.enabled=true" $config) (not (contains "\nenforce.auth.schemes=" $config)) -}}
+{{- $noSasl := and (regexMatch "SASLAuth=true|schemes=.*sasl" $config) (not (include "zabra.hasLogins" .)) -}}
+{{- $noTls := and (regexMatch "schemes=.*x509" $config) (not (include "zabra.tlsSecret" .)) -}}
+{{- if and (include "zabra.reloads" .) (not (or (gt $min $max) $noScheme $noSasl $noTls)) -}}
 {{- range regexFindAll "(?m)^[^#\r\n]+" (.Files.Get "files/live-keys.txt") -1 -}}
 {{- $config = regexReplaceAll (printf "(?m)\n%s$" .) $config "" -}}
 {{- end -}}

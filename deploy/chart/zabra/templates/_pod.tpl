@@ -205,9 +205,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            {{- if include "zabra.reloads" $top }}
             # The server applies changed live keys and users by itself.
             - name: ZABRA_SET_CONFIG_WATCH
               value: "true"
+            {{- end }}
             {{- if not $votes }}
             - name: ZABRA_SET_MEMBER_FIRST
               value: "101"

@@ -152,6 +152,54 @@ final class ReloadCommandTest {
     }
 
     @Test
+    void openConnectionsAndLoginsLoseTheirPrivileges() throws Exception {
+        site = new ReloadSite(home, 1);
+        String superKey = "DigestAuthenticationProvider.superDigest";
+        site.start(
+                "load.administrators=%s %s=%s console.port=%s"
+                        .formatted(
+                                InProcessEnsemble.digest("ops"),
+                                superKey,
+                                InProcessEnsemble.digest("root").replace("digest:", ""),
+                                site.servers.consolePort(1)));
+        assertExit(
+                0,
+                site.servers.runLocally(
+                        "access apply "
+                                + Files.writeString(
+                                        home.resolve("rules"),
+                                        "protect /\n[a]\nclient sasl:a\nsubtree /a all\n")));
+        ConsoleCaller console = new ConsoleCaller(site.servers.consolePort(1));
+        console.logIn("digest", "root", "secret");
+        assertThat(console.call("state", "{}")).contains("'administrator':true");
+        try (ZabraClient ops = site.servers.connect(1, "ops")) {
+            ops.get("/").await();
+            site.set("load.administrators " + superKey);
+            assertExit(
+                    1,
+                    Run.of(
+                            "reload",
+                            "--server=" + site.servers.address(1),
+                            "--auth=digest:ops:secret"),
+                    "would be no administrator");
+            assertExit(0, site.reload(""), "applied");
+            assertThat(ReloadSite.outcome(() -> ops.get("/").await())).isEqualTo(ErrorCode.NOAUTH);
+        }
+        assertThat(console.call("state", "{}")).contains("LOGIN_ENDED");
+    }
+
+    @Test
+    void aFileThatEndsInsideAValueNeedsAConfirmation() throws Exception {
+        start(1, "");
+        Path file = site.servers.file(1);
+        String text = Files.readString(file);
+        Files.writeString(file, text + "maxCnxns=5000");
+        assertExit(0, site.servers.runLocally("reload"));
+        Files.writeString(file, text + "maxCnxns=5");
+        assertExit(1, site.servers.runLocally("reload"), "half written");
+    }
+
+    @Test
     void theModesOfTlsWaitForTheirCertificate() throws Exception {
         start(1, BOTH);
         assertExit(

@@ -161,6 +161,8 @@ final class ConfigTest {
                 "config: {maxClientCnxns: many} | true",
                 "config: {minSessionTimeout: 90000} | true",
                 "config: {member.admit: listed} | false",
+                "config: {enforce.auth.enabled: true} | true",
+                "config: {sessionRequireClientSASLAuth: true} | true",
                 "config: {syncLimit: 6} | true"
             })
     void onlyValidLiveKeysLeaveThePodsAlone(String values, boolean replaced) throws Exception {

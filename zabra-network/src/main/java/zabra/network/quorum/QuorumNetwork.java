@@ -137,6 +137,10 @@ public final class QuorumNetwork {
     public void change(Optional<QuorumTlsOptions> modes, Optional<QuorumLogins> logins) {
         loop.execute(() -> {
             modes.ifPresent(tls::change);
+            // Only members have proved that they have another login.
+            if (logins.filter(sasl::losesUsersWith).isPresent()) {
+                connections.closeOutsiders();
+            }
             logins.ifPresent(sasl::change);
         });
     }

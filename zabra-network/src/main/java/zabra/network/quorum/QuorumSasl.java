@@ -46,6 +46,10 @@ public final class QuorumSasl {
         return new QuorumSasl(other, timeoutMillis);
     }
 
+    boolean losesUsersWith(QuorumLogins next) {
+        return !next.dropsUsersOf(logins).isEmpty();
+    }
+
     /** Changes the logins, and closes the connections that do not fit the new modes. */
     void change(QuorumLogins next) {
         boolean switched = logins.proves() != next.proves();

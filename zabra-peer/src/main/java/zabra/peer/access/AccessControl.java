@@ -49,7 +49,10 @@ public final class AccessControl {
         this.recordBytesMax = Math.clamp(budgetBytes / 64, 256 << 10, 3 << 20);
     }
 
-    /** The rules do not apply to administrators. Call it before clients connect. */
+    /**
+     * The rules do not apply to administrators. Call it again with a new predicate when they
+     * change.
+     */
     public void setAdministrators(Predicate<List<Id>> isAdministrator) {
         administrators = isAdministrator;
     }
@@ -69,7 +72,11 @@ public final class AccessControl {
 
     /** The rights of a client under the present rules. Keep them while they are current. */
     public ClientAccess of(List<Id> identities) {
-        return new ClientAccess(this, state, identities, administrators.test(identities));
+        return new ClientAccess(this, state, identities, administrators);
+    }
+
+    Predicate<List<Id>> administrators() {
+        return administrators;
     }
 
     /** The time for the record and the refusals. The replica sets it about once a second. */

@@ -2,6 +2,7 @@ package zabra.peer.access;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import zabra.peer.load.RequestClass;
 import zabra.protocol.Effect;
@@ -18,6 +19,7 @@ public final class ClientAccess {
     private final AccessControl control;
     private final AccessState state;
     private final List<Id> identities;
+    private final Predicate<List<Id>> administrators;
     private final boolean administrator;
 
     // Each is null if it does not apply to this client.
@@ -29,11 +31,15 @@ public final class ClientAccess {
     private volatile @Nullable ClientKey key;
 
     ClientAccess(
-            AccessControl control, AccessState state, List<Id> identities, boolean administrator) {
+            AccessControl control,
+            AccessState state,
+            List<Id> identities,
+            Predicate<List<Id>> administrators) {
         this.control = control;
         this.state = state;
         this.identities = identities;
-        this.administrator = administrator;
+        this.administrators = administrators;
+        this.administrator = administrators.test(identities);
         Rules rules = administrator ? null : state.enforced();
         enforced = rules == null ? null : new Judge(rules, rules.blocksOf(identities), false);
         rules = administrator ? null : state.rehearsed();
@@ -47,10 +53,10 @@ public final class ClientAccess {
         return identities.stream().anyMatch(id -> id.scheme().equals(Acls.LOCAL_SCHEME));
     }
 
-    /** Whether the rules are still the same. */
+    /** Whether the rules and the administrators are still the same. */
     @SuppressWarnings("ReferenceEquality") // Each change makes a new state.
     public boolean isCurrent() {
-        return control.state() == state;
+        return control.state() == state && control.administrators() == administrators;
     }
 
     @SuppressWarnings("ReferenceEquality") // Each login makes a new list.

@@ -38,7 +38,7 @@ public final class ConnectionContext {
     private volatile AdmissionLimits admission;
     private final Acls enforced;
     private volatile AdminRequests admin = AdminRequests.NONE;
-    private volatile List<Acl> administrators = List.of();
+    private volatile Predicate<List<Id>> administrators;
     private final AtomicLong largeBytes = new AtomicLong();
     private final AtomicLong returned = new AtomicLong();
 
@@ -62,7 +62,7 @@ public final class ConnectionContext {
         this.admission = admission;
         this.throttle = throttle;
         this.enforced = shared.acls().enforced();
-        shared.access().setAdministrators(this::isAdministrator);
+        setAdministrators(List.of());
     }
 
     /** Sets who answers administrators, and who is one besides the super user. */
@@ -72,7 +72,17 @@ public final class ConnectionContext {
     }
 
     public void setAdministrators(List<Id> named) {
-        administrators = named.stream().map(id -> new Acl(Acl.ALL, id)).toList();
+        administrators = administratorsOf(named);
+        shared.access().setAdministrators(administrators);
+    }
+
+    /** Matches the super user and these identities. */
+    public Predicate<List<Id>> administratorsOf(List<Id> named) {
+        List<Acl> acl = named.stream().map(id -> new Acl(Acl.ALL, id)).toList();
+        return identities ->
+                acl.isEmpty()
+                        ? identities.contains(Acls.SUPER)
+                        : enforced.allows(acl, Acl.ADMIN, identities);
     }
 
     AdminRequests admin() {
@@ -81,9 +91,7 @@ public final class ConnectionContext {
 
     /** Only the configuration decides, because any client may have written an ACL in the tree. */
     public boolean isAdministrator(List<Id> identities) {
-        return administrators.isEmpty()
-                ? identities.contains(Acls.SUPER)
-                : enforced.allows(administrators, Acl.ADMIN, identities);
+        return administrators.test(identities);
     }
 
     /** Applies to what clients ask for from now on. */

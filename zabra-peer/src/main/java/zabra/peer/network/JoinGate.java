@@ -115,7 +115,7 @@ final class JoinGate {
         }
     }
 
-    private Optional<Member> listed(long sid) {
+    Optional<Member> listed(long sid) {
         return Optional.ofNullable(membership.get().members().get(sid))
                 .or(() ->
                         Optional.ofNullable(announced.get(sid))

@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumDecoder;
@@ -102,6 +103,10 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
 
     boolean isAdmitted() {
         return dialed || port.connections().gate().admits(learner, wire.remoteHost());
+    }
+
+    boolean isFrom(LongPredicate learners) {
+        return !dialed && learners.test(learner);
     }
 
     Wire wire() {

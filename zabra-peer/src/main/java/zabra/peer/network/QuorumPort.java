@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import zabra.consensus.quorum.Member;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.protocol.Zxid;
@@ -74,6 +75,13 @@ final class QuorumPort {
     void closeUnlisted() {
         List.copyOf(links).stream()
                 .filter(link -> !link.isAdmitted())
+                .forEach(link -> link.wire().close());
+    }
+
+    /** Closes the links of the learners with these numbers. */
+    void closeLearners(LongPredicate which) {
+        List.copyOf(links).stream()
+                .filter(link -> link.isFrom(which))
                 .forEach(link -> link.wire().close());
     }
 

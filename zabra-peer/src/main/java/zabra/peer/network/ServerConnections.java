@@ -27,6 +27,8 @@ import zabra.protocol.quorum.PeerAddress;
  * they are for.
  */
 public final class ServerConnections implements EnsemblePort, MemberCalls {
+    private static final int REVIEW_MILLIS = 30_000;
+
     private final Supplier<Membership> membership;
     private final Loop loop;
     private final LinkEncoder encoder;
@@ -39,6 +41,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     private final OutgoingCalls outgoingCalls;
 
     private volatile EnsembleInbox inbox;
+    private Loop.Timer review = () -> {};
 
     /** The links that something was sent on, until they are closed. */
     private final List<QueuedLink> used = new ArrayList<>();
@@ -89,7 +92,21 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         if (gate.setListedOnly(listedOnly)) {
             electionPort.closeUnlisted();
             quorumPort.closeUnlisted();
+            reviewLearners();
+        } else if (!listedOnly) {
+            review.cancel();
         }
+    }
+
+    /** A member may have been removed, or an announcement may have ended. */
+    private void reviewLearners() {
+        quorumPort.closeLearners(sid -> gate.listed(sid).isEmpty());
+        review = loop.after(REVIEW_MILLIS, this::reviewLearners);
+    }
+
+    /** Makes the learners that are no members connect again. Loop only. */
+    public void closeOutsiders() {
+        quorumPort.closeLearners(sid -> !membership().members().containsKey(sid));
     }
 
     /** Whether a connection has come from the address of that member's line. Loop only. */

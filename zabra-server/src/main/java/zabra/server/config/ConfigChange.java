@@ -26,9 +26,7 @@ public final class ConfigChange {
 
     private static final List<Dependency> DEPENDENCIES =
             List.of(
-                    new Dependency(
-                            TLS_MODES,
-                            "tls\\.(certificate|key|authority)|ssl\\..*|(c|secureC)lientPort"),
+                    new Dependency(TLS_MODES, "tls\\.(certificate|key|authority)|ssl\\..*"),
                     new Dependency(
                             List.of(
                                     SaslKeys.REQUIRED,

@@ -28,7 +28,8 @@ public final class StartFiles {
             List.of("java.env", "zookeeper-env.sh", "environment");
 
     private static final Pattern NAMED_IN_JAAS =
-            Pattern.compile("(keyTab|usersDirectory)\\s*=\\s*\"(?:(?:FILE|file):)?([^\"]+)\"");
+            Pattern.compile(
+                    "(keyTab|usersDirectory)\\s*=\\s*([\"']?)(?:(?:FILE|file):)?(.+?)\\2(?=[\\s;])");
 
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
 
@@ -67,7 +68,7 @@ public final class StartFiles {
                     .matcher(new String(read(jaas), StandardCharsets.UTF_8))
                     .results()
                     .filter(found -> withKeytabs || !found.group(1).equals("keyTab"))
-                    .map(found -> Path.of(expand(found.group(2))));
+                    .map(found -> Path.of(expand(found.group(3))));
         } catch (IOException e) {
             return Stream.of();
         }

@@ -15,6 +15,7 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.SuperUsers;
 import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.IpAuthProvider;
 import zabra.tree.acl.SaslAuthProvider;
@@ -69,7 +70,13 @@ final class LoginApi {
 
     UserSession user(LocalConnection.Client client, String token) throws ApiException {
         Matcher parts = TOKEN.matcher(token);
-        return logins.find(client, parts.matches() ? parts.group(2) : token);
+        UserSession user = logins.find(client, parts.matches() ? parts.group(2) : token);
+        if (user.hasPassword()
+                && SuperUsers.of(config.get().auth()).hasRemoved(user.identities())) {
+            logins.logOut(user);
+            throw Logins.ended();
+        }
+        return user;
     }
 
     /** Whether the user has an identity of a scheme that this server requires. */

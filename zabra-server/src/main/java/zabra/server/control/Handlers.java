@@ -18,6 +18,7 @@ import zabra.server.capacity.CapacityReport;
 import zabra.server.capacity.ChildPages;
 import zabra.server.checklist.OwnFacts;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.SuperUsers;
 import zabra.server.diagnostics.FileListing;
 import zabra.server.diagnostics.StartSettings;
 import zabra.server.diagnostics.ThreadDump;
@@ -122,9 +123,24 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
     }
 
     public void bindReload(Reloader reloader) {
-        dispatcher.bind(Operations.CHECK_RELOAD, (_, _) -> reloader.check());
-        dispatcher.bind(Operations.RELOAD, (confirmation, _) -> reloader.reload(confirmation));
+        dispatcher.bind(
+                Operations.CHECK_RELOAD,
+                (_, caller) -> reloader.check(next -> keepsRight(caller, next)));
+        dispatcher.bind(
+                Operations.RELOAD,
+                (confirmation, caller) ->
+                        reloader.reload(confirmation, next -> keepsRight(caller, next)));
         dispatcher.bind(Operations.PROVE_LINK, (sid, _) -> reloader.proveTo(sid));
+    }
+
+    private boolean keepsRight(Caller caller, ServerConfig next) {
+        Rights rights =
+                new Rights(
+                        () -> next,
+                        peer.connections().administratorsOf(next.monitor().administrators()),
+                        _ -> false);
+        return rights.has(caller, Operations.RELOAD.right())
+                && !SuperUsers.of(next.auth()).hasRemoved(caller.identities());
     }
 
     public void bindDiagnostics(Supplier<ServerConfig> config, ServerStatus status, Clock clock) {

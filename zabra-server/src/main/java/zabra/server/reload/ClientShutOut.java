@@ -3,7 +3,6 @@ package zabra.server.reload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,15 +17,11 @@ import java.util.stream.Stream;
 import zabra.network.client.ClientListener;
 import zabra.network.client.RecentClients.Client;
 import zabra.peer.connection.ClientConnection;
-import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.SuperUsers;
 import zabra.server.ports.HttpPorts;
 import zabra.server.reports.Finding;
-import zabra.tree.acl.Acls;
-import zabra.tree.acl.DigestAuthProvider;
-import zabra.tree.acl.SaslAuthProvider;
-import zabra.tree.acl.X509AuthProvider;
 
 /** Finds the clients that stricter settings refuse, and disconnects them. Thread-safe. */
 public record ClientShutOut(
@@ -102,30 +97,11 @@ public record ClientShutOut(
 
     private Stream<ClientConnection> outdated() {
         ServerConfig config = present.get();
-        Set<Id> superUsers = superUsers(config.auth());
+        SuperUsers superUsers = SuperUsers.of(config.auth());
         boolean needsTls = !config.tls().clientPort().takesPlain();
         return listener.connections().stream()
                 .filter(each ->
                         (needsTls && !each.stats().isSecure() && !each.isLocal())
-                                || isFormerSuperUser(each.identities(), superUsers));
-    }
-
-    private static boolean isFormerSuperUser(List<Id> identities, Set<Id> superUsers) {
-        return identities.contains(Acls.SUPER)
-                && identities.stream()
-                        .noneMatch(id ->
-                                superUsers.contains(id) || id.scheme().equals(Acls.LOCAL_SCHEME));
-    }
-
-    static Set<Id> superUsers(AuthConfig auth) {
-        Set<Id> all = new HashSet<>();
-        all.add(new Id(DigestAuthProvider.SCHEME, auth.superDigest()));
-        all.add(new Id(X509AuthProvider.SCHEME, auth.x509SuperUser()));
-        auth.sasl()
-                .ifPresent(sasl ->
-                        sasl.superUsers()
-                                .forEach(name -> all.add(new Id(SaslAuthProvider.SCHEME, name))));
-        all.removeIf(id -> id.id().isEmpty());
-        return all;
+                                || superUsers.hasRemoved(each.identities()));
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.SuperUsers;
 
 /** Says in which ways a change protects a server or its data less. */
 final class LoweredProtections {
@@ -93,7 +94,7 @@ final class LoweredProtections {
 
     private void ofSuperUsers(AuthConfig before, AuthConfig after) {
         add(
-                !ClientShutOut.superUsers(before).containsAll(ClientShutOut.superUsers(after)),
+                !SuperUsers.of(before).named().containsAll(SuperUsers.of(after).named()),
                 "A new super user will pass all checks.");
     }
 }

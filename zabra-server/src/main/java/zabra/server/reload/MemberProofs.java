@@ -160,15 +160,27 @@ public final class MemberProofs {
                                 + " NAT or a proxy, use TLS or logins instead.");
     }
 
-    /** The connected servers that the change shuts out. */
-    List<String> shutOut(StartInputs before, StartInputs after) {
-        return learners().stream()
-                .filter(sid ->
-                        admitsFewer(before, after)
-                                && !status.membership().members().containsKey(sid))
-                .map(sid ->
-                        "Server " + sid + " follows without being a member, and will be refused.")
-                .toList();
+    /** The connections that the change ends, beside those of refused clients. */
+    List<String> disconnections(StartInputs before, StartInputs after) {
+        List<String> lines = new ArrayList<>();
+        if (admitsFewer(before, after) || MemberNeeds.of(before, after, 0).any()) {
+            learners().stream()
+                    .filter(sid -> !status.membership().members().containsKey(sid))
+                    .forEach(sid ->
+                            lines.add(
+                                    "Server "
+                                            + sid
+                                            + " follows without being a member, and may be"
+                                            + " refused."));
+        }
+        if (LinkModes.of(after.config()).connectsOtherwiseThan(LinkModes.of(before.config()))
+                && after.config().ensemble().orElseThrow().ports().failoverTimeoutMillis() == 0
+                && !status.leads()) {
+            lines.add(
+                    "The clients of this server will be disconnected once, because"
+                            + " failover.timeoutMs is 0.");
+        }
+        return lines;
     }
 
     void end() {

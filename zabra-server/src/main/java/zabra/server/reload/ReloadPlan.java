@@ -16,7 +16,8 @@ import zabra.server.start.StartInputs;
 import zabra.tree.acl.SaslAuthProvider;
 
 /** What a server's files would change. To make a plan changes nothing, and asks no other member. */
-record ReloadPlan(StartInputs next, List<KeyChange> changes, List<String> warnings) {
+record ReloadPlan(
+        StartInputs next, List<KeyChange> changes, List<String> warnings, boolean looksCut) {
 
     /** Fails if a file is wrong, or if the server would not start with the files. */
     static ReloadPlan read(StartInputs present, NextStart start)
@@ -46,6 +47,16 @@ record ReloadPlan(StartInputs next, List<KeyChange> changes, List<String> warnin
                     "The file requires a SASL login, but the server has no users, so no client"
                             + " could connect.");
         }
-        return new ReloadPlan(new StartInputs(next, logins), changes, change.newWarnings());
+        boolean looksCut =
+                !loaded.file().endsWith("\n") && changes.stream().anyMatch(ReloadPlan::losesText);
+        return new ReloadPlan(
+                new StartInputs(next, logins), changes, change.newWarnings(), looksCut);
+    }
+
+    private static boolean losesText(KeyChange change) {
+        String after = change.to().orElse("");
+        return change.from()
+                .filter(before -> before.length() > after.length() && before.startsWith(after))
+                .isPresent();
     }
 }

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.server.config.ConfigException;
@@ -58,15 +59,18 @@ public final class Reloader {
     }
 
     /** Says what {@link #reload} would do. */
-    public Reload check() throws AdminException {
-        return inTurn(Optional.empty());
+    public Reload check(Predicate<ServerConfig> keepsRight) throws AdminException {
+        return inTurn(Optional.empty(), keepsRight);
     }
 
     /**
      * @param confirmation that of {@link #check}, or the empty string
+     * @param keepsRight whether the caller could still get the reply, and reload other members,
+     *     under a configuration
      */
-    public Reload reload(String confirmation) throws AdminException {
-        return inTurn(Optional.of(confirmation));
+    public Reload reload(String confirmation, Predicate<ServerConfig> keepsRight)
+            throws AdminException {
+        return inTurn(Optional.of(confirmation), keepsRight);
     }
 
     /** Answers another member that wants to reload. */
@@ -77,14 +81,15 @@ public final class Reloader {
                 .proveTo(member);
     }
 
-    private Reload inTurn(Optional<String> confirmation) throws AdminException {
+    private Reload inTurn(Optional<String> confirmation, Predicate<ServerConfig> keepsRight)
+            throws AdminException {
         try {
             if (!turn.tryAcquire(TURN_SECONDS, TimeUnit.SECONDS)) {
                 throw new AdminException(
                         AdminException.Kind.FAILED, "another reload is running there");
             }
             try {
-                return run(confirmation);
+                return run(confirmation, keepsRight);
             } finally {
                 proofs.ifPresent(MemberProofs::end);
                 turn.release();
@@ -101,23 +106,33 @@ public final class Reloader {
         }
     }
 
-    private Reload run(Optional<String> confirmation)
+    private Reload run(Optional<String> confirmation, Predicate<ServerConfig> keepsRight)
             throws IOException, ConfigException, InterruptedException {
         StartInputs before = present.inputs();
         ReloadPlan plan = ReloadPlan.read(before, forecast.nextStart());
         ServerConfig next = plan.next().config();
+        if (!keepsRight.test(next)) {
+            return refusal(
+                    List.of(
+                            "With these files, your login would be no administrator's. Run the"
+                                + " command as the server's user, or first add the new login and"
+                                + " then use it."));
+        }
         List<String> obstacles =
                 proofs.map(others -> others.obstacles(before, plan.next())).orElse(List.of());
         if (!obstacles.isEmpty()) {
             return refusal(obstacles);
         }
         List<String> risks = new ArrayList<>(LoweredProtections.between(before.config(), next));
+        if (plan.looksCut()) {
+            risks.add("The file ends inside a line, and has lost values. It may be half written.");
+        }
         // The clients are left out, because they move between the servers.
         String expected =
                 UUID.nameUUIDFromBytes(List.of(plan.changes(), risks).toString().getBytes(UTF_8))
                         .toString();
         risks.addAll(clients.list(before.config(), next));
-        proofs.ifPresent(others -> risks.addAll(others.shutOut(before, plan.next())));
+        proofs.ifPresent(others -> risks.addAll(others.disconnections(before, plan.next())));
         List<String> warnings = new ArrayList<>(heapWarnings.apply(next));
         warnings.removeAll(heapWarnings.apply(before.config()));
         warnings.addAll(plan.warnings());
