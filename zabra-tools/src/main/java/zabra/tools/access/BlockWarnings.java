@@ -151,6 +151,10 @@ final class BlockWarnings {
                                         TreeMap::new,
                                         Collectors.counting()));
         parents.remove(Paths.ROOT, 1L);
+        List.copyOf(parents.keySet()).stream()
+                .flatMap(BlockWarnings::withAncestors)
+                .filter(path -> usesSeveralChildren(block, path))
+                .forEach(path -> parents.putIfAbsent(path, 0L));
         parents.keySet()
                 .forEach(parent -> {
                     List<String> unused =
@@ -181,9 +185,21 @@ final class BlockWarnings {
                 });
     }
 
+    private boolean usesSeveralChildren(Block block, String path) {
+        return root.find(path).children.values().stream()
+                        .filter(child -> child.hasAny(block.members, -1))
+                        .count()
+                > 1;
+    }
+
+    /** Without the root. */
+    private static Stream<String> withAncestors(String path) {
+        return Stream.iterate(path, each -> !each.equals(Paths.ROOT), Paths::parent);
+    }
+
     /** This path and its ancestors, as far as no other client changes them. */
     private List<String> freeAncestors(String path, Block block) {
-        return Stream.iterate(path, each -> !each.equals(Paths.ROOT), Paths::parent)
+        return withAncestors(path)
                 .takeWhile(each ->
                         each.equals(path)
                                 || block.members.containsAll(

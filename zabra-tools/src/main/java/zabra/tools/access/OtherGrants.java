@@ -5,6 +5,7 @@ import java.util.Set;
 import zabra.peer.access.Need;
 import zabra.peer.access.Rules;
 import zabra.protocol.Acl;
+import zabra.server.reports.AccessReports;
 
 /** Chooses the lines for what one client does outside the subtrees that it owns. */
 final class OtherGrants {
@@ -51,10 +52,26 @@ final class OtherGrants {
         int left =
                 Need.permissions(node.here.getOrDefault(user, 0) & ~Need.allowedAbove(deeper))
                         & ~(inherited | given);
+        if (watchesRegistry(node)) {
+            left |= Acl.CREATE & ~(inherited | given | deeper);
+        }
         if (left != 0) {
             grants.add(new Grant(node.path, false, left));
         }
         return given | deeper | left;
+    }
+
+    /**
+     * Whether the client watches an empty znode with ephemerals. Libraries try to create such a
+     * znode at each start.
+     */
+    private boolean watchesRegistry(UseTree<User> node) {
+        return (node.at(user) & UseTree.WATCHES) != 0
+                && !UseTree.having(node.below, UseTree.EPHEMERAL).isEmpty()
+                && node.znode
+                        .flatMap(AccessReports.Child::details)
+                        .filter(details -> details.bytes() <= 0)
+                        .isPresent();
     }
 
     /** Whether the client will also read the znodes that appear in this subtree later. */

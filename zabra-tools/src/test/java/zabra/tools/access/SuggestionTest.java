@@ -18,6 +18,7 @@ import zabra.peer.access.UseRecord.Client;
 import zabra.peer.access.UseRecord.Use;
 import zabra.protocol.Id;
 import zabra.protocol.Paths;
+import zabra.server.reports.AccessReports;
 
 class SuggestionTest {
     /** Each use is a need and a path. A path that ends with a slash stands for its descendants. */
@@ -428,5 +429,31 @@ class SuggestionTest {
                         "ip:10.0.0.1 digest:a loses access that it has used: write /t/a/y.",
                         "ip:10.0.0.2 is connected, but no block names it. It cannot use /t.",
                         "No client can use /t/b (1 znode).");
+    }
+
+    @Test
+    void clientsOfARegistryMayRestartAndAreOfferedItsTop() throws IOException {
+        FakeTree tree =
+                FakeTree.of("/rpc/config /rpc/mapping/a /rpc/a/providers/p* /rpc/a/consumers/c*");
+        tree.znodes.put("/rpc/a/providers", new AccessReports.Details("0x5", 0, 0, false));
+        List<Client> clients =
+                List.of(
+                        client(
+                                "10.0.0.1",
+                                "create-ephemeral /rpc/a/providers/",
+                                "watch /rpc/config"),
+                        client(
+                                "10.0.0.2",
+                                "create-ephemeral /rpc/a/consumers/",
+                                "watch /rpc/a/providers",
+                                "watch /rpc/config"));
+        Suggestion suggestion =
+                new Suggestion(new KnownClients(clients, List.of(), List.of()), tree);
+        assertThat(allows(suggestion, "10.0.0.2", Need.CREATE_EMPTY, "/rpc/a/providers")).isTrue();
+        assertThat(allows(suggestion, "10.0.0.2", Need.CREATE_EPHEMERAL, "/rpc/a/providers/q"))
+                .isFalse();
+        assertThat(warnings(suggestion))
+                .containsPattern("part of /rpc, .*/rpc/mapping or a new znode");
+        assertThat(suggestion.text()).contains("# subtree /rpc all");
     }
 }
