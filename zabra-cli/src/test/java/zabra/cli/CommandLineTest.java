@@ -40,7 +40,7 @@ final class CommandLineTest {
 
     static {
         for (String name :
-                "create get set delete ls shell export import undo ensemble top who session limit access"
+                "create get set delete ls shell export import undo ensemble top who session limit access reload"
                         .split(" ", -1)) {
             LEFT_OUT.put(name, "");
         }

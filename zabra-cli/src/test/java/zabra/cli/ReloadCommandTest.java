@@ -59,7 +59,7 @@ final class ReloadCommandTest {
         assertExit(
                 0,
                 site.reload("maxClientCnxns=7 tickTime=100 jute.maxbuffer=9000", "--dry-run"),
-                "to apply    maxClientCnxns");
+                "planned     maxClientCnxns");
         assertThat(conf(1)).contains("maxClientCnxns=60");
         assertExit(
                 0,
@@ -82,6 +82,7 @@ final class ReloadCommandTest {
             strings = {
                 "maxSessionTimeout=many",
                 "snapCount=1O",
+                "config.watch=yes",
                 "maxClientCnxs=5",
                 "minSessionTimeout=90000",
                 "enforce.auth.enabled=ture"
@@ -182,7 +183,8 @@ final class ReloadCommandTest {
                             "--server=" + site.servers.address(1),
                             "--auth=digest:ops:secret"),
                     "would be no administrator");
-            assertExit(0, site.reload(""), "applied");
+            assertExit(1, site.reload(""), "will name nobody");
+            assertExit(0, site.reload("", "--yes"));
             assertThat(ReloadSite.outcome(() -> ops.get("/").await())).isEqualTo(ErrorCode.NOAUTH);
         }
         assertThat(console.call("state", "{}")).contains("LOGIN_ENDED");
@@ -232,6 +234,7 @@ final class ReloadCommandTest {
         assertThat(conf(3)).contains("maxClientCnxns=60");
         site.servers.stop(2);
         site.servers.stop(3);
+        assertExit(1, site.reload("", "--all"), "Server 2 has changed nothing");
         assertExit(0, site.reload("4lw.commands.whitelist=ruok"));
         assertThat(site.servers.ask(1, "ruok")).isEqualTo("imok");
     }

@@ -15,7 +15,7 @@ import zabra.server.config.ReaperConfig;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SessionConfig;
-import zabra.server.monitoring.RuntimeLimits;
+import zabra.server.metrics.ConfiguredLimits;
 import zabra.tree.prepare.PrepareOptions;
 
 /** Derives the options of a peer and its memory budget from the configuration. */
@@ -80,7 +80,7 @@ public final class PeerLimits {
                         config.auth().enforceEnabled()
                                 ? Set.copyOf(config.auth().enforceSchemes())
                                 : Set.of()),
-                RuntimeLimits.of(config).admission(),
+                ConfiguredLimits.of(config).admission(),
                 config.connections().throttle(),
                 memory,
                 new Extensions.Options(

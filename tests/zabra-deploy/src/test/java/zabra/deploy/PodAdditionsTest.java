@@ -68,7 +68,7 @@ final class PodAdditionsTest {
                 extraVolumeMounts: [{name: tmp, mountPath: /tmp}]
                 """;
         JsonNode pod = pod(Chart.render(Chart.NEW_CLUSTER, values));
-        assertThat(pod.findValuesAsText("value")).containsExactly("{{ a }}: \"#");
+        assertThat(pod.findValuesAsText("value")).containsExactly("true", "{{ a }}: \"#");
         assertThat(pod.at("/containers/0/envFrom/0/secretRef/name").asText()).isEqualTo("more");
         assertThat(pod.findValuesAsText("mountPath")).contains("/tmp");
         assertThat(pod.path("volumes").findValuesAsText("name")).contains("tmp");

@@ -41,6 +41,7 @@ import zabra.tools.certificates.Holder;
             "  zabra certificates zoo.cfg certs --alias 4=zk4.example.com",
             "  zabra certificates zoo.cfg certs --renew"
         })
+@SuppressWarnings("NullAway.Init") // picocli sets the required parameters.
 public final class CertificatesCommand extends Subcommand {
     @Parameters(
             index = "0",

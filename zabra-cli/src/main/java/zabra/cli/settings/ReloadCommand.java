@@ -59,7 +59,12 @@ public final class ReloadCommand extends Subcommand {
         if (!all && connection.addresses().size() > 1) {
             throw report.usage("Name one server, or add --all");
         }
-        return connection.administer(this::reload);
+        return connection.administer(client -> {
+            int code = reload(client);
+            // The search has used the modes of the changed file, so its warnings would mislead.
+            client.forgetMembers();
+            return code;
+        });
     }
 
     private int reload(AdminClient client) throws IOException {
@@ -130,7 +135,7 @@ public final class ReloadCommand extends Subcommand {
         report.jsonResult(
                 failure.map(text -> Failure.of(new IOException(text)).json())
                         .orElseGet(JsonObject::new)
-                        .put("dryRun", planned)
+                        .put("dryRun", dryRun)
                         .put("servers", results.stream().map(JsonRecords::write))
                         .put("skipped", left));
         failure.ifPresent(text ->

@@ -24,6 +24,8 @@ final class ConfigAssembly {
     }
 
     ServerConfig assemble() {
+        // A wrong value is reported although no record of a standalone server has these keys.
+        List.of(BasicKeys.WATCH, EnsembleKeys.MEMBER_ADMIT).forEach(settings::get);
         DataDirs dirs = dirs();
         IdentityConfig identity = identity();
         TlsAssembly certificates = new TlsAssembly(settings);

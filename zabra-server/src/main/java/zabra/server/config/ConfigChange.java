@@ -119,17 +119,14 @@ public final class ConfigChange {
         return all;
     }
 
-    /** The lines that have changed since the last reload, and that another source overrides. */
+    /** The lines that another source overrides with another value. */
     public List<KeyChange> overridden() {
         List<KeyChange> all = new ArrayList<>();
         after.reading
                 .inFile()
                 .forEach((key, line) -> {
-                    RawSetting earlier = before.reading.inFile().get(key);
                     RawSetting used = after.given.get(key);
-                    if (used != null
-                            && !used.value().equals(line.value())
-                            && (earlier == null || !earlier.value().equals(line.value()))) {
+                    if (used != null && !used.value().equals(line.value())) {
                         all.add(
                                 new KeyChange(
                                         line.name(),

@@ -11,6 +11,7 @@ import java.util.Optional;
 public record KeyChange(
         String key, String state, Optional<String> from, Optional<String> to, String reason) {
     public static final String APPLIED = "applied";
+    public static final String PLANNED = "planned";
     public static final String WAITING = "waiting";
     public static final String OVERRIDDEN = "overridden";
 
@@ -22,6 +23,11 @@ public record KeyChange(
 
     public static KeyChange waiting(String what) {
         return new KeyChange(what, WAITING, Optional.empty(), Optional.empty(), NEEDS_RESTART);
+    }
+
+    /** The same change in a dry run. */
+    public KeyChange planned() {
+        return state.equals(APPLIED) ? new KeyChange(key, PLANNED, from, to, reason) : this;
     }
 
     /** The line for people, without the state. */

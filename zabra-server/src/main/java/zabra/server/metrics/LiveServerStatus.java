@@ -212,14 +212,16 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public RuntimeLimits limits() {
-        return RuntimeLimits.of(config.get());
+        return ConfiguredLimits.of(config.get());
     }
 
     @Override
     public void change(String key, Number value, UnaryOperator<RuntimeLimits> change) {
         config.change(now ->
                 ConfigSource.noteJmx(
-                        change.apply(RuntimeLimits.of(now)).putInto(now), key, value.toString()));
+                        ConfiguredLimits.put(change.apply(ConfiguredLimits.of(now)), now),
+                        key,
+                        value.toString()));
     }
 
     @Override

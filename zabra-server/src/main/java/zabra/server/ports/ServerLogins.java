@@ -71,8 +71,8 @@ public record ServerLogins(
                 && fresh.clients.filter(SaslServers::hasUsers).isEmpty()) {
             throw new IOException(
                     next.auth().sasl().orElseThrow().jaasFile()
-                            + " has no users any more. Complete the file, or restart the server to"
-                            + " switch logins off");
+                            + " has no users any more. Complete the file, save it without a"
+                            + " byte-order mark, or restart the server to switch logins off");
         }
         return new ServerLogins(
                 fresh.clients,

@@ -55,6 +55,15 @@ public record ClientShutOut(
                     .forEach((client, seconds) ->
                             lines.add(line(client, ago(client, seconds), "TLS")));
         }
+        int max = after.connections().totalMax();
+        long connected = listener.connections().stream().filter(each -> !each.isLocal()).count();
+        if (max != before.connections().totalMax() && max > 0 && max < connected) {
+            lines.add(
+                    connected
+                            + " clients are connected, so maxCnxns="
+                            + max
+                            + " will refuse each client that connects again.");
+        }
         List<String> shown = new ArrayList<>(lines.stream().limit(LINES_MAX).toList());
         if (lines.size() > LINES_MAX) {
             shown.add((lines.size() - LINES_MAX) + " more clients will be refused.");

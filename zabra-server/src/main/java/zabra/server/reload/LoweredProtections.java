@@ -33,6 +33,13 @@ final class LoweredProtections {
                 "A request of more than "
                         + after.requests().frameBytesMax()
                         + " bytes will close its connection.");
+        all.add(
+                !before.purge().interval().isZero() && after.purge().interval().isZero(),
+                "Nothing will delete old snapshots and logs any more.");
+        all.add(
+                !before.monitor().administrators().isEmpty()
+                        && after.monitor().administrators().isEmpty(),
+                "load.administrators will name nobody.");
         return all.found;
     }
 

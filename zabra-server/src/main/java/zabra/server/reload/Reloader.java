@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
+import zabra.server.config.KeyChange;
 import zabra.server.config.ServerConfig;
 import zabra.server.forecast.Forecast;
 import zabra.server.operations.AdminException;
@@ -160,7 +161,16 @@ public final class Reloader {
             unfinished = apply(plan.next());
         }
         return new Reload(
-                sid, file(), plan.changes(), warnings, List.of(), risks, expected, unfinished);
+                sid,
+                file(),
+                confirmation.isPresent()
+                        ? plan.changes()
+                        : plan.changes().stream().map(KeyChange::planned).toList(),
+                warnings,
+                List.of(),
+                risks,
+                expected,
+                unfinished);
     }
 
     private Optional<String> apply(StartInputs next) throws InterruptedException {

@@ -46,11 +46,14 @@ public final class ReloadRun {
     public List<Reload> reload(boolean confirmed, Consumer<Reload> progress) throws AdminException {
         List<Reload> results = new ArrayList<>();
         for (int i = 0; i < servers.size() && results.stream().allMatch(ReloadRun::isDone); i++) {
+            Reload plan = checked.get(i);
+            // A server that has not answered the check gets no reload, so that its state is known.
             results.add(
-                    call(
-                            servers.get(i),
-                            Operations.RELOAD.with(
-                                    confirmed ? checked.get(i).confirmation() : "")));
+                    plan.file().isEmpty()
+                            ? plan
+                            : call(
+                                    servers.get(i),
+                                    Operations.RELOAD.with(confirmed ? plan.confirmation() : "")));
             progress.accept(results.getLast());
         }
         return results;

@@ -15,12 +15,7 @@ public final class ReloadText {
         List<String> lines = new ArrayList<>();
         lines.add("Server " + result.server() + " " + heading(result, dryRun));
         for (KeyChange change : result.changes()) {
-            lines.add(
-                    row(
-                            dryRun && change.state().equals(KeyChange.APPLIED)
-                                    ? "to apply"
-                                    : change.state(),
-                            change.text()));
+            lines.add(row(change.state(), change.text()));
         }
         result.warnings().forEach(text -> lines.add(row("warning", text)));
         result.risks()
