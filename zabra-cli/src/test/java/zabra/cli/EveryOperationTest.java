@@ -63,6 +63,8 @@ final class EveryOperationTest {
                     "/0",
                     "[/QUERY]",
                     "",
+                    "[/CONFIRMATION]",
+                    "",
                     "/ID",
                     "/0x7",
                     "/N",
@@ -140,7 +142,7 @@ final class EveryOperationTest {
         assertThat(byLocalSocket(1, call)).isEqualTo(forAnn);
         assertThat(byLocalSocket(2, call)).isEqualTo(forAnn);
         assertThat(byLocalSocket(3, call))
-                .isEqualTo(call.path().matches("/facts|/access.*") ? "ok" : forEve);
+                .isEqualTo(call.path().matches("/facts|/access.*|/prove-link/9") ? "ok" : forEve);
 
         String name = CONSOLE_CALLS.get(operation.toString());
         if (name != null) {

@@ -84,7 +84,10 @@ final class NextRestartTest {
 
     @Test
     void aChangedKeyIsNamed() throws Exception {
-        assertThat(statusAfter("maxClientCnxns=7", "A restart would change maxClientCnxns."))
+        assertThat(
+                        statusAfter(
+                                "maxClientCnxns=7",
+                                "A reload or a restart would change maxClientCnxns."))
                 .doesNotContain(GOOD);
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
+import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.network.ConnectionLog;
@@ -29,6 +30,7 @@ import zabra.protocol.quorum.QuorumMessage;
  */
 final class LinkRace implements Race, Loop {
     private static final int UNREAD_MESSAGES_MAX = 3;
+    private static final Membership MEMBERS = Membership.parse("server.1=localhost:2888:3888");
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final JuteWriter message = new JuteWriter();
@@ -56,7 +58,7 @@ final class LinkRace implements Race, Loop {
         ServerConnections connections =
                 new ServerConnections(
                         1,
-                        null,
+                        () -> MEMBERS,
                         new NetworkOptions(strangers, strangers, null, links),
                         new NetworkPorts(this, null, null, null, null, null, log));
         connections.open(fake(EnsembleInbox.class, (_, given) -> link = (PeerLink) given[0]));
