@@ -54,7 +54,6 @@ public final class SnapshotReader {
                 new StateInput(
                         new StateInput.Source(
                                 in,
-                                false,
                                 plainSizeMax,
                                 Integer.MAX_VALUE - 16,
                                 what -> new StorageException(file + ": " + what)),

@@ -36,13 +36,13 @@ public final class SnapshotStream {
     }
 
     /**
-     * Reads one state. Never reads further than its last byte; {@code in} is asked for small pieces
-     * and should be buffered.
+     * Reads one state. It may take up to 128 KiB of the bytes that follow, but never waits for
+     * them.
      *
      * @param in blocks until there is something
      * @param visitor gets the state; its {@code end} is called only once the signature was right
      * @param znodeBytesMax a larger znode is refused; what arrives is held in memory up to this
-     * @return the number of bytes read
+     * @return the length of the state in bytes
      * @throws MarshallingException where the bytes mean nothing
      * @throws java.io.EOFException where they end early
      */
@@ -52,7 +52,6 @@ public final class SnapshotStream {
                 new StateInput(
                         new StateInput.Source(
                                 in,
-                                true,
                                 Long.MAX_VALUE,
                                 znodeBytesMax,
                                 what -> new MarshallingException("snapshot stream: " + what)),

@@ -25,22 +25,20 @@ final class StateInput {
      * Where the bytes come from.
      *
      * @param in blocks until there is something
-     * @param exact whether nothing may be read beyond what is asked for
      * @param sizeMax bytes that can come; only an upper bound
      * @param pieceMax a larger znode is refused
      * @param damaged makes the exception from what is wrong and where
      */
     record Source(
             InputStream in,
-            boolean exact,
             long sizeMax,
             int pieceMax,
             Function<String, RuntimeException> damaged) {}
 
-    private static final int BUFFER_START = 128 << 10;
+    /** The most bytes of one read. So this class reads less than that beyond the state's end. */
+    static final int READ_MAX = 128 << 10;
 
     private final InputStream in;
-    private final boolean exact;
     private final long sizeMax;
     private final int pieceMax;
     private final Function<String, RuntimeException> damaged;
@@ -48,7 +46,7 @@ final class StateInput {
     /** Of all bytes taken; null where nobody asks for it. */
     private final Adler32 adler;
 
-    private byte[] buffer = new byte[BUFFER_START];
+    private byte[] buffer = new byte[READ_MAX];
     private int position;
     private int limit;
 
@@ -63,7 +61,6 @@ final class StateInput {
 
     StateInput(Source source, Adler32 adler) {
         in = source.in();
-        exact = source.exact();
         sizeMax = source.sizeMax();
         pieceMax = source.pieceMax();
         damaged = source.damaged();
@@ -274,8 +271,7 @@ final class StateInput {
                 long room = Math.min(2L * buffer.length, Integer.MAX_VALUE - 8L);
                 buffer = Arrays.copyOf(buffer, (int) room);
             }
-            int wanted = buffer.length - limit;
-            int read = in.read(buffer, limit, exact ? Math.min(wanted, count - limit) : wanted);
+            int read = in.read(buffer, limit, Math.min(buffer.length - limit, READ_MAX));
             if (read < 0) {
                 break;
             }

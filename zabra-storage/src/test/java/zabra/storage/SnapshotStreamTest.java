@@ -9,6 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -168,14 +169,21 @@ class SnapshotStreamTest {
     }
 
     @Test
-    void whatFollowsIsLeftAlone() throws IOException {
-        byte[] stream = write(Histories.state(9, 5, 200_000));
-        byte[] more = Arrays.copyOf(stream, stream.length + 30);
-        Arrays.fill(more, stream.length, more.length, (byte) 7);
-        ByteArrayInputStream in = new ByteArrayInputStream(more);
-        assertThat(SnapshotStream.read(in, new Histories.Collected(), ZNODE_MAX))
-                .isEqualTo(stream.length);
-        assertThat(in.readAllBytes()).hasSize(30).containsOnly(7);
+    void readsLittleBeyondTheEndAlsoAfterLargeZnodes() throws IOException {
+        byte[] stream = write(Histories.state(9, 3, 1_100_000));
+        ByteArrayInputStream in =
+                new ByteArrayInputStream(Arrays.copyOf(stream, stream.length + ZNODE_MAX));
+        assertThat(SnapshotStream.read(in, new EmptyVisitor(), ZNODE_MAX)).isEqualTo(stream.length);
+        assertThat(ZNODE_MAX - in.available()).isLessThan(StateInput.READ_MAX);
+    }
+
+    @Test
+    void doesNotWaitForBytesAfterTheEnd() throws IOException {
+        InputStream failing = InputStream.nullInputStream();
+        failing.close();
+        InputStream in = new SequenceInputStream(new ByteArrayInputStream(CAPTURED), failing);
+        assertThat(SnapshotStream.read(in, new EmptyVisitor(), ZNODE_MAX))
+                .isEqualTo(CAPTURED.length);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package zabra.peer.network;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +20,6 @@ import zabra.tree.DataTree;
 /** Reads history from the log files, and makes trees of received states. */
 public final class DiskSyncStorage implements SyncStorage {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSyncStorage.class);
-    private static final int READ_AHEAD_BYTES = 64 << 10;
     private static final String PROBE = "probe";
 
     private final Disk snapshots;
@@ -101,11 +99,7 @@ public final class DiskSyncStorage implements SyncStorage {
     @Override
     public ReceivedState readState(long zxid, InputStream in) throws IOException {
         DataTree tree = trees.get();
-        long length =
-                SnapshotStream.read(
-                        new BufferedInputStream(in, READ_AHEAD_BYTES),
-                        tree.load(zxid),
-                        znodeBytesMax);
+        long length = SnapshotStream.read(in, tree.load(zxid), znodeBytesMax);
         return new ReceivedState(tree, length);
     }
 
