@@ -38,6 +38,7 @@ final class TreeWalk {
         }
         while (depth > 0) {
             ChildCursor cursor = cursors[depth - 1];
+            cursor.prefetch(znodes.chunks());
             node = cursor.next();
             if (node != Chunks.NONE) {
                 appendName(cursor.pathLength);
