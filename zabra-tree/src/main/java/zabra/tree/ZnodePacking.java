@@ -16,11 +16,15 @@ import zabra.protocol.snapshot.ZnodeRecord;
  * byte    more flags: 1 null data, 2 it has children
  * 4 bytes its digest, or the number of its {@link Directory}; little-endian
  * varint  length of name, name
- * varint  czxid, [zigzag mzxid - czxid], [zigzag pzxid - czxid]
- * varint  ctime, [zigzag mtime - ctime]
- * [zigzag version], [zigzag cversion], [zigzag aversion], [8 bytes owner], [varint ACL key]
- * varint  length of data, data
+ * number  czxid, [zigzag mzxid - czxid], [zigzag pzxid - czxid]
+ * number  ctime, [zigzag mtime - ctime]
+ * [zigzag version], [zigzag cversion], [zigzag aversion], [8 bytes owner], [number ACL key]
+ * number  length of data, data
  * </pre>
+ *
+ * <p>A number is as short as a varint, but needs no loop. The lowest set bit of its first byte
+ * gives its length, and the higher bits are the value, little-endian. After a first byte of 0, the
+ * value has eight bytes.
  *
  * <p>The digest is kept because each change would have to compute it twice, before and after; that
  * of a {@link Directory} is with its counters. The name is at a fixed place, so that comparing it
@@ -55,7 +59,7 @@ final class ZnodePacking {
     /** How long a znode is under a name of that length; {@link #write} is to follow. */
     int measure(int nameLength, ZnodeRecord znode) {
         flags = packStat(znode);
-        statLength = putVarint(stat, statLength, Math.max(0, znode.dataLength));
+        statLength = putNumber(statLength, Math.max(0, znode.dataLength));
         return NAME_LENGTH_AT
                 + varintLength(nameLength)
                 + nameLength
@@ -105,10 +109,10 @@ final class ZnodePacking {
     /** Writes the fields that are present, returns the flags. */
     private int packStat(ZnodeRecord znode) {
         int flags = 0;
-        statLength = putVarint(stat, 0, znode.czxid);
+        statLength = putNumber(0, znode.czxid);
         flags |= putUnless(znode.mzxid - znode.czxid, SAME_MZXID);
         flags |= putUnless(znode.pzxid - znode.czxid, SAME_PZXID);
-        statLength = putVarint(stat, statLength, znode.ctime);
+        statLength = putNumber(statLength, znode.ctime);
         flags |= putUnless(znode.mtime - znode.ctime, SAME_MTIME);
         flags |= putUnless(znode.version, NO_VERSION);
         flags |= putUnless(znode.cversion, NO_CVERSION);
@@ -122,7 +126,7 @@ final class ZnodePacking {
         if (znode.aclKey == AclTable.OPEN_KEY) {
             flags |= OPEN_ACL;
         } else {
-            statLength = putVarint(stat, statLength, znode.aclKey);
+            statLength = putNumber(statLength, znode.aclKey);
         }
         return flags;
     }
@@ -131,7 +135,7 @@ final class ZnodePacking {
         if (value == 0) {
             return flagWhenZero;
         }
-        statLength = putVarint(stat, statLength, value << 1 ^ value >> 63);
+        statLength = putNumber(statLength, value << 1 ^ value >> 63);
         return 0;
     }
 
@@ -141,10 +145,10 @@ final class ZnodePacking {
         int flags = packed[begin];
         // The data offset is the place of reading, until that is where the data begins.
         into.dataOffset = nameTo(packed, begin);
-        into.czxid = varint(packed, into);
+        into.czxid = number(packed, into);
         into.mzxid = into.czxid + zigzag(packed, into, flags & SAME_MZXID);
         into.pzxid = into.czxid + zigzag(packed, into, flags & SAME_PZXID);
-        into.ctime = varint(packed, into);
+        into.ctime = number(packed, into);
         into.mtime = into.ctime + zigzag(packed, into, flags & SAME_MTIME);
         into.version = (int) zigzag(packed, into, flags & NO_VERSION);
         into.cversion = (int) zigzag(packed, into, flags & NO_CVERSION);
@@ -155,8 +159,8 @@ final class ZnodePacking {
             into.ephemeralOwner = (long) LONG.get(packed, into.dataOffset);
             into.dataOffset += Long.BYTES;
         }
-        into.aclKey = (flags & OPEN_ACL) != 0 ? AclTable.OPEN_KEY : varint(packed, into);
-        int dataLength = (int) varint(packed, into);
+        into.aclKey = (flags & OPEN_ACL) != 0 ? AclTable.OPEN_KEY : number(packed, into);
+        int dataLength = (int) number(packed, into);
         if (into.dataBytes != packed) {
             into.dataBytes = packed;
         }
@@ -236,23 +240,33 @@ final class ZnodePacking {
         return next;
     }
 
-    private static long varint(byte[] packed, ZnodeRecord place) {
-        int at = place.dataOffset;
-        byte next = packed[at++];
-        long value = next & 0x7f;
-        for (int shift = 7; next < 0; shift += 7) {
-            next = packed[at++];
-            value |= (long) (next & 0x7f) << shift;
+    /**
+     * Writes into {@link #stat}, and returns the end. It may change seven bytes behind that end.
+     */
+    private int putNumber(int at, long value) {
+        int length = (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
+        if (length > Long.BYTES) {
+            stat[at] = 0;
+            LONG.set(stat, at + 1, value);
+            return at + 1 + Long.BYTES;
         }
-        place.dataOffset = at;
-        return value;
+        LONG.set(stat, at, (value << 1 | 1) << (length - 1));
+        return at + length;
+    }
+
+    private static long number(byte[] packed, ZnodeRecord place) {
+        int length = 1 + Integer.numberOfTrailingZeros(packed[place.dataOffset] | 0x100);
+        place.dataOffset += length;
+        // The array may end with the number, but seven bytes of the znode are always before it.
+        long bytes = (long) LONG.get(packed, place.dataOffset - Long.BYTES);
+        return length > Long.BYTES ? bytes : bytes >>> (Long.SIZE - 7 * length);
     }
 
     private static long zigzag(byte[] packed, ZnodeRecord place, int isZero) {
         if (isZero != 0) {
             return 0;
         }
-        long value = varint(packed, place);
+        long value = number(packed, place);
         return value >>> 1 ^ -(value & 1);
     }
 }
