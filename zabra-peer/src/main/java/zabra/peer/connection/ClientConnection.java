@@ -425,6 +425,8 @@ public final class ClientConnection implements ClientHandle.Connection {
     }
 
     private void release() {
+        // The replica may remove the watches of a closed connection before this batch ends.
+        lane.scratch.watches.register();
         output.clear();
         endInput(ConnectionState.CLOSED);
         scheduler.slow.remove(this);

@@ -71,7 +71,9 @@ final class LaneState {
         this.memory = memory;
         this.mailbox = mailbox;
         this.sampler = new LoadSampler(context.shared.accounting(), clock.monotonicMillis());
-        this.scratch = new ReadBuffers(names, stats.namespaceReads(), memory.pieces);
+        this.scratch =
+                new ReadBuffers(
+                        names, stats.namespaceReads(), memory.pieces, context.shared.watches());
     }
 
     void readClock() {
@@ -92,7 +94,11 @@ final class LaneState {
     void unlock() {
         if (locked) {
             locked = false;
-            treeLock.unlockRead(readStamp);
+            try {
+                scratch.watches.register();
+            } finally {
+                treeLock.unlockRead(readStamp);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package zabra.peer.limits;
 
+import zabra.tree.watch.WatchBatch;
 import zabra.tree.watch.Watcher;
 import zabra.tree.watch.Watches;
 
@@ -19,6 +20,11 @@ public final class WatchLimit {
         this.watches = watches;
         this.account = budget.of(MemoryKind.WATCHES);
         this.reserveBytes = budget.limits().workingBytes() / 16;
+    }
+
+    /** Whether these bytes fit beside a full {@link WatchBatch}. It takes no lock. */
+    public boolean hasPlenty(long bytes) {
+        return watches.heapBytesAtMost() + WatchBatch.BYTES_MAX + bytes <= account.max();
     }
 
     public boolean hasRoom(Watcher watcher, long bytes) {

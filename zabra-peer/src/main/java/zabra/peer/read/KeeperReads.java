@@ -100,7 +100,8 @@ record KeeperReads(ReadExecutor reads, DataTree tree, Acls acls, Extensions exte
             return ErrorCode.NOAUTH;
         }
         if (watch && watcher != null) {
-            ErrorCode error = reads.watch(watcher, ReadExecutor.string(in, offset, length), true);
+            ErrorCode error =
+                    reads.watch(watcher, ReadExecutor.string(in, offset, length), true, scratch);
             if (error != ErrorCode.OK) {
                 return error;
             }

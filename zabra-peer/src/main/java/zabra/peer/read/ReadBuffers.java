@@ -6,6 +6,8 @@ import zabra.peer.stats.NamespaceStats;
 import zabra.protocol.JuteReader;
 import zabra.tree.ZnodeView;
 import zabra.tree.acl.AclChecks;
+import zabra.tree.watch.WatchBatch;
+import zabra.tree.watch.Watches;
 
 /** The private buffers of a thread that answers reads. */
 public final class ReadBuffers {
@@ -31,7 +33,12 @@ public final class ReadBuffers {
     /** For looking at a request before it is executed. */
     public final JuteReader preview = new JuteReader();
 
-    public ReadBuffers(ChildListCache names, NamespaceStats namespaces, SharedPieces shared) {
+    /** The watches of answered reads. The owner registers them before it releases the tree lock. */
+    public final WatchBatch watches;
+
+    public ReadBuffers(
+            ChildListCache names, NamespaceStats namespaces, SharedPieces shared, Watches watches) {
+        this.watches = new WatchBatch(watches);
         this.names = names;
         this.namespaces = namespaces;
         this.pieces = new ReplyPieces(shared);

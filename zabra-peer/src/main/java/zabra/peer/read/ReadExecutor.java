@@ -102,6 +102,14 @@ public final class ReadExecutor {
         return true;
     }
 
+    private static boolean needsEarlierWatches(OpCode op) {
+        return switch ((Effect.Read) op.effect()) {
+            case ADDS_WATCH, CHECKS_WATCHES, REMOVES_WATCHES, RESTORES_WATCHES -> true;
+            case DATA, STAT, CHILDREN, ACL, PARTS, EPHEMERALS, DESCENDANT_COUNT, IDENTITIES ->
+                    false;
+        };
+    }
+
     private static boolean setsWatches(OpCode op) {
         return op.effect() == Effect.Read.RESTORES_WATCHES;
     }
@@ -125,6 +133,9 @@ public final class ReadExecutor {
         int mark = out.position();
         int record = in.position();
         ReplyPieces pieces = scratch.pieces;
+        if (needsEarlierWatches(op)) {
+            scratch.watches.register();
+        }
         try {
             if (setsWatches(op)) {
                 SetWatches request = SetWatches.read(in, op);
@@ -190,12 +201,17 @@ public final class ReadExecutor {
     }
 
     /** Sets a standard watch on the data or the children, unless a limit refuses it. */
-    ErrorCode watch(ClientHandle watcher, String path, boolean children) {
+    ErrorCode watch(ClientHandle watcher, String path, boolean children, ReadBuffers scratch) {
+        if (watcher.limits().isEmpty() && watchLimit.hasPlenty(Watches.heapBytes(path))) {
+            scratch.watches.add(path, watcher, children);
+            return ErrorCode.OK;
+        }
+        // A limit needs exact counts.
+        scratch.watches.register();
         ErrorCode error = admitWatch(watcher, path, !children, children);
-        if (error == ErrorCode.OK && children) {
-            watches.addChild(path, watcher, WatchMode.STANDARD);
-        } else if (error == ErrorCode.OK) {
-            watches.addData(path, watcher, WatchMode.STANDARD);
+        if (error == ErrorCode.OK) {
+            scratch.watches.add(path, watcher, children);
+            scratch.watches.register();
         }
         return error;
     }
@@ -272,7 +288,7 @@ public final class ReadExecutor {
         }
         ErrorCode error =
                 watch && watcher != null
-                        ? watch(watcher, string(in, offset, length), false)
+                        ? watch(watcher, string(in, offset, length), false, scratch)
                         : ErrorCode.OK;
         if (error != ErrorCode.OK) {
             return error;
@@ -305,7 +321,7 @@ public final class ReadExecutor {
         // Also if the znode does not exist: the watch waits for its creation.
         ErrorCode error =
                 watch && watcher != null
-                        ? watch(watcher, string(in, offset, length), false)
+                        ? watch(watcher, string(in, offset, length), false, scratch)
                         : ErrorCode.OK;
         if (error != ErrorCode.OK) {
             return error;
@@ -337,7 +353,7 @@ public final class ReadExecutor {
         }
         ErrorCode error =
                 watch && watcher != null
-                        ? watch(watcher, string(in, offset, length), true)
+                        ? watch(watcher, string(in, offset, length), true, scratch)
                         : ErrorCode.OK;
         if (error != ErrorCode.OK) {
             return error;

@@ -62,7 +62,8 @@ final class Responder {
         this.replyBytes = shared.budget().of(MemoryKind.REPLIES);
         this.audit = audit;
         this.slow = slow;
-        this.scratch = new ReadBuffers(null, stats.namespaceReads(), shared.pieces());
+        this.scratch =
+                new ReadBuffers(null, stats.namespaceReads(), shared.pieces(), shared.watches());
     }
 
     void addLane(Mailbox lane) {
@@ -204,6 +205,8 @@ final class Responder {
             out.truncate(mark);
             events.connectionFailed(request.connection().remoteAddress(), e);
             return false;
+        } finally {
+            scratch.watches.register();
         }
     }
 

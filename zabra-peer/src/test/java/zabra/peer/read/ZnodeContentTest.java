@@ -38,7 +38,7 @@ final class ZnodeContentTest {
     }
 
     private int lastByteOfReply(DataTree tree) {
-        ReadBuffers scratch = new ReadBuffers(null, null, pieces);
+        ReadBuffers scratch = new ReadBuffers(null, null, pieces, null);
         assertThat(tree.find("/a", scratch.view)).isTrue();
         JuteWriter out = new JuteWriter();
         new ZnodeContent(tree).writeData(PATH, 0, PATH.length, scratch, out);

@@ -55,6 +55,9 @@ public final class Watches implements TreeListener {
 
     private int targetCount;
 
+    /** See {@link #heapBytesAtMost}. */
+    private volatile long heapBytesAtMost;
+
     public Watches(Acls acls) {
         this(acls, (_, _) -> {}, EventFilter.ALL);
     }
@@ -81,6 +84,7 @@ public final class Watches implements TreeListener {
     public void addData(String path, Watcher watcher, WatchMode mode) {
         synchronized (lock) {
             data.add(paths.intern(path), watchers.intern(watcher), mode);
+            measure();
         }
     }
 
@@ -95,6 +99,20 @@ public final class Watches implements TreeListener {
         }
         synchronized (lock) {
             child.add(paths.intern(path), watchers.intern(watcher), mode);
+            measure();
+        }
+    }
+
+    void addAll(List<WatchBatch.Watch> batch) {
+        synchronized (lock) {
+            for (WatchBatch.Watch watch : batch) {
+                WatchTable table = watch.children() ? child : data;
+                table.add(
+                        paths.intern(watch.path()),
+                        watchers.intern(watch.watcher()),
+                        WatchMode.STANDARD);
+            }
+            measure();
         }
     }
 
@@ -199,8 +217,23 @@ public final class Watches implements TreeListener {
     /** The heap that all watches take. */
     public long heapBytes() {
         synchronized (lock) {
-            return paths.heapBytes() + data.heapBytes() + child.heapBytes();
+            return measure();
         }
+    }
+
+    /**
+     * Like {@link #heapBytes()}, without the lock. The result may include watches that are gone.
+     */
+    public long heapBytesAtMost() {
+        return heapBytesAtMost;
+    }
+
+    private long measure() {
+        long bytes = paths.heapBytes() + data.heapBytes() + child.heapBytes();
+        if (bytes != heapBytesAtMost) {
+            heapBytesAtMost = bytes;
+        }
+        return bytes;
     }
 
     /** About the heap that a first watch on this path takes. */
