@@ -87,11 +87,18 @@ final class LogFormat {
 
     static long adler(Adler32 adler, byte[] bytes, int offset, int length) {
         adler.reset();
-        // The JVM uses vector instructions only after thousands of calls.
+        update(adler, bytes, offset, length);
+        return adler.getValue();
+    }
+
+    /**
+     * Adds bytes in small steps, because the JVM uses vector instructions only after thousands of
+     * calls.
+     */
+    static void update(Adler32 adler, byte[] bytes, int offset, int length) {
         for (int done = 0; done < length; done += ADLER_STEP) {
             adler.update(bytes, offset + done, Math.min(ADLER_STEP, length - done));
         }
-        return adler.getValue();
     }
 
     /**

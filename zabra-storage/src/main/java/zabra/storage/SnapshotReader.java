@@ -46,6 +46,7 @@ public final class SnapshotReader {
             SnapshotFormat.DIGEST_LENGTH + SnapshotFormat.LAST_ZXID_LENGTH;
 
     private final String file;
+    private final Adler32 adler = new Adler32();
     private final StateInput input;
 
     private SnapshotReader(InputStream in, String file, long plainSizeMax) {
@@ -57,7 +58,7 @@ public final class SnapshotReader {
                                 plainSizeMax,
                                 Integer.MAX_VALUE - 16,
                                 what -> new StorageException(file + ": " + what)),
-                        new Adler32());
+                        (bytes, offset, length) -> LogFormat.update(adler, bytes, offset, length));
     }
 
     /**
@@ -166,7 +167,8 @@ public final class SnapshotReader {
     }
 
     private void checkSeal() throws IOException {
-        long expected = input.checksum();
+        input.passOnTaken();
+        long expected = adler.getValue();
         if (input.getLong() != expected) {
             throw input.damaged("the checksum is wrong");
         }

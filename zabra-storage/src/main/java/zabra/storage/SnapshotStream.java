@@ -48,6 +48,13 @@ public final class SnapshotStream {
      */
     public static long read(InputStream in, StateVisitor visitor, int znodeBytesMax)
             throws IOException {
+        return read(in, visitor, znodeBytesMax, (_, _, _) -> {});
+    }
+
+    /** As the other method. {@code body} gets the bytes before the signature. */
+    static long read(
+            InputStream in, StateVisitor visitor, int znodeBytesMax, StateInput.TakenBytes body)
+            throws IOException {
         StateInput input =
                 new StateInput(
                         new StateInput.Source(
@@ -55,7 +62,7 @@ public final class SnapshotStream {
                                 Long.MAX_VALUE,
                                 znodeBytesMax,
                                 what -> new MarshallingException("snapshot stream: " + what)),
-                        null);
+                        body);
         input.readState(visitor);
         input.expect(SIGNATURE);
         visitor.end();

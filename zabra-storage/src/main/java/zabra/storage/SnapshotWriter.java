@@ -20,24 +20,33 @@ final class SnapshotWriter {
     static long write(StateImage image, boolean digests, OutputStream out) throws IOException {
         StateOutput output = new StateOutput(out, new Adler32());
         try {
-            output.putInt(SnapshotFormat.MAGIC);
-            output.putInt(SnapshotFormat.VERSION);
-            output.putLong(SnapshotFormat.DBID);
+            putHeader(output);
             image.accept(output);
-            seal(output);
-            // A digest at zxid 0 means that there is none.
-            boolean hasDigest = digests && image.lastZxid() > 0;
-            output.putLong(hasDigest ? image.lastZxid() : 0);
-            output.putInt(TxnCodec.DIGEST_VERSION);
-            output.putLong(hasDigest ? image.digest() : 0);
-            seal(output);
-            output.putLong(image.lastZxid());
-            seal(output);
-            output.drain();
+            putTrailer(output, image, digests);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
         return output.written();
+    }
+
+    static void putHeader(StateOutput output) {
+        output.putInt(SnapshotFormat.MAGIC);
+        output.putInt(SnapshotFormat.VERSION);
+        output.putLong(SnapshotFormat.DBID);
+    }
+
+    /** Writes what follows the znodes, and drains the output. */
+    static void putTrailer(StateOutput output, StateImage image, boolean digests) {
+        seal(output);
+        // A digest at zxid 0 means that there is none.
+        boolean hasDigest = digests && image.lastZxid() > 0;
+        output.putLong(hasDigest ? image.lastZxid() : 0);
+        output.putInt(TxnCodec.DIGEST_VERSION);
+        output.putLong(hasDigest ? image.digest() : 0);
+        seal(output);
+        output.putLong(image.lastZxid());
+        seal(output);
+        output.drain();
     }
 
     private static void seal(StateOutput output) {

@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -8,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 import org.xerial.snappy.SnappyOutputStream;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.snapshot.StateVisitor;
 
 /**
  * Writes snapshot files and deletes old ones, and truncates and replaces the history, which they
@@ -66,6 +70,11 @@ public final class Snapshots {
     private final AtomicLong highestWritten = new AtomicLong(-1);
 
     private volatile boolean copying;
+
+    /** The file of the last received state, until its installation; otherwise null. */
+    private final AtomicReference<IncomingSnapshot> incoming = new AtomicReference<>();
+
+    private final AtomicLong transfers = new AtomicLong();
 
     /** The last log file that was begun in this generation and this process; null for none. */
     private volatile LogStart newestLog;
@@ -266,13 +275,62 @@ public final class Snapshots {
     }
 
     /**
+     * Reads a leader's state as {@link SnapshotStream#read} does, and writes it to a temporary file
+     * meanwhile.
+     *
+     * @param tree what the loader fills. Only the installation of this very object uses the file
+     * @param writer runs the work on the disk
+     */
+    public long receive(
+            long zxid,
+            InputStream in,
+            Object tree,
+            StateVisitor loader,
+            int znodeBytesMax,
+            Executor writer)
+            throws IOException {
+        if (compression != Compression.NONE) {
+            // The leader would have to keep its image while this server compresses.
+            return SnapshotStream.read(in, loader, znodeBytesMax);
+        }
+        discardReceived();
+        String name = StorageNames.incoming(zxid, transfers.incrementAndGet());
+        IncomingSnapshot unused = new IncomingSnapshot(snapshots, name, tree, writer);
+        try {
+            long length = SnapshotStream.read(in, loader, znodeBytesMax, unused);
+            unused = incoming.getAndSet(unused);
+            return length;
+        } finally {
+            discard(unused);
+        }
+    }
+
+    /** Deletes the file of a state that was received and not installed. It does not wait. */
+    public void discardReceived() {
+        discard(incoming.getAndSet(null));
+    }
+
+    private static void discard(IncomingSnapshot file) {
+        if (file != null) {
+            file.discard();
+        }
+    }
+
+    /** Installs a state that {@link #receive} has not read. */
+    public void install(StateImage image, boolean exact, BeforeRemoval before) throws IOException {
+        install(image, image, exact, before);
+    }
+
+    /**
      * Replaces the whole history by {@code image}. After a crash, recovery finds either the old
      * history or the new state. The log must not be written meanwhile.
      *
+     * @param tree what the image shows; see {@link #receive}
      * @param exact whether its digest is that of its last transaction; otherwise the file has none
      * @throws IOException if the disk fails; the server must then stop
      */
-    public void install(StateImage image, boolean exact, BeforeRemoval before) throws IOException {
+    public void install(Object tree, StateImage image, boolean exact, BeforeRemoval before)
+            throws IOException {
         lock.lock();
         try {
             if (repair != null) {
@@ -293,7 +351,13 @@ public final class Snapshots {
             String temporary = name + StorageNames.TMP_SUFFIX;
             boolean done = false;
             try {
-                writeTemporary(image, temporary, digests && exact);
+                IncomingSnapshot written = incoming.getAndSet(null);
+                if (written != null && written.complete(tree, image, digests && exact)) {
+                    temporary = written.name();
+                    highestWritten.accumulateAndGet(image.lastZxid(), Math::max);
+                } else {
+                    writeTemporary(image, temporary, digests && exact);
+                }
                 snapshots.rename(temporary, name);
                 done = true;
             } finally {

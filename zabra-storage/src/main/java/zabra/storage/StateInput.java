@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import java.util.zip.Adler32;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.snapshot.StateVisitor;
@@ -35,6 +34,11 @@ final class StateInput {
             int pieceMax,
             Function<String, RuntimeException> damaged) {}
 
+    /** Receives the bytes that the input has decoded, in order. */
+    interface TakenBytes {
+        void add(byte[] bytes, int offset, int length);
+    }
+
     /** The most bytes of one read. So this class reads less than that beyond the state's end. */
     static final int READ_MAX = 128 << 10;
 
@@ -43,15 +47,14 @@ final class StateInput {
     private final int pieceMax;
     private final Function<String, RuntimeException> damaged;
 
-    /** Of all bytes taken; null where nobody asks for it. */
-    private final Adler32 adler;
+    private final TakenBytes taken;
 
     private byte[] buffer = new byte[READ_MAX];
     private int position;
     private int limit;
 
-    /** Up to where the buffer went into the checksum. */
-    private int summed;
+    /** Up to where the buffer went to {@link #taken}. */
+    private int passedOn;
 
     /** The stream's offset of {@code buffer[0]}. */
     private long base;
@@ -59,12 +62,12 @@ final class StateInput {
     private int sessionCount;
     private long znodeCount;
 
-    StateInput(Source source, Adler32 adler) {
+    StateInput(Source source, TakenBytes taken) {
         in = source.in();
         sizeMax = source.sizeMax();
         pieceMax = source.pieceMax();
         damaged = source.damaged();
-        this.adler = adler;
+        this.taken = taken;
     }
 
     /** Reads the whole state up to its znodes' end; does not tell the visitor of the end. */
@@ -73,12 +76,16 @@ final class StateInput {
         readZnodes(visitor);
     }
 
-    /** Takes a string that must be this one. */
+    /** Takes a last string, which must be this one. Its bytes are not passed on. */
     void expect(String signature) throws IOException {
         byte[] expected = signature.getBytes(StandardCharsets.UTF_8);
-        if (getInt() != expected.length) {
+        passOnTaken();
+        need(Integer.BYTES);
+        if (LogFormat.getInt(buffer, position) != expected.length) {
             throw damaged("no " + signature + " after the znodes");
         }
+        need(Integer.BYTES + expected.length);
+        position += Integer.BYTES;
         for (byte letter : expected) {
             if (getByte() != letter) {
                 throw damaged("no " + signature + " after the znodes");
@@ -184,11 +191,10 @@ final class StateInput {
         position = at + 8 + SnapshotFormat.STAT_LENGTH;
     }
 
-    /** The checksum of all bytes taken so far. */
-    long checksum() {
-        adler.update(buffer, summed, position - summed);
-        summed = position;
-        return adler.getValue();
+    /** Passes on all bytes that were taken so far. */
+    void passOnTaken() {
+        taken.add(buffer, passedOn, position - passedOn);
+        passedOn = position;
     }
 
     RuntimeException damaged(String what) {
@@ -281,13 +287,11 @@ final class StateInput {
     }
 
     private void makeRoom() {
-        if (adler != null) {
-            checksum();
-        }
+        passOnTaken();
         System.arraycopy(buffer, position, buffer, 0, limit - position);
         base += position;
         limit -= position;
         position = 0;
-        summed = 0;
+        passedOn = 0;
     }
 }

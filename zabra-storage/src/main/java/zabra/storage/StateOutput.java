@@ -178,7 +178,7 @@ final class StateOutput implements StateVisitor {
 
     private void checksumBuffered() {
         if (adler != null) {
-            adler.update(buffer, summed, used - summed);
+            LogFormat.update(adler, buffer, summed, used - summed);
         }
         summed = used;
     }

@@ -41,6 +41,11 @@ final class StorageNames {
         return RECEIVED_PREFIX + snapshot(zxid, compression).substring(SNAPSHOT_PREFIX.length());
     }
 
+    /** The file of an {@link IncomingSnapshot}. The number counts the transfers of this process. */
+    static String incoming(long zxid, long number) {
+        return received(zxid, Snapshots.Compression.NONE) + "-" + number + TMP_SUFFIX;
+    }
+
     static boolean isReceived(String name) {
         return name.startsWith(RECEIVED_PREFIX) && !name.endsWith(TMP_SUFFIX);
     }

@@ -7,7 +7,10 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +42,16 @@ final class Transfers implements SyncThreads {
     private final SyncStorage storage;
     private final QuorumLoop loop;
     private final FatalErrors fatal;
+
+    /** Writes received states to the disk. Its thread ends when it is idle. */
+    private final Executor writer =
+            new ThreadPoolExecutor(
+                    0,
+                    1,
+                    1,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    Thread.ofPlatform().daemon().name("zabra-sync-writer").factory());
 
     Transfers(SyncStorage storage, QuorumLoop loop, FatalErrors fatal) {
         this.storage = storage;
@@ -100,7 +113,7 @@ final class Transfers implements SyncThreads {
 
     private void read(long zxid, BlockingPipe pipe, StateReceiver receiver) {
         try {
-            ReceivedState state = storage.readState(zxid, pipe);
+            ReceivedState state = storage.readState(zxid, pipe, writer);
             loop.execute(() -> receiver.received(state.tree(), state.length()));
         } catch (IOException | MarshallingException e) {
             loop.execute(() -> receiver.failed(e.toString()));

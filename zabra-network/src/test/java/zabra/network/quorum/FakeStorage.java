@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import zabra.peer.network.SyncStorage;
 import zabra.protocol.MarshallingException;
@@ -100,7 +101,7 @@ final class FakeStorage implements SyncStorage {
     }
 
     @Override
-    public ReceivedState readState(long zxid, InputStream in) throws IOException {
+    public ReceivedState readState(long zxid, InputStream in, Executor writer) throws IOException {
         byte[] buffer = new byte[READ_AHEAD_BYTES];
         long at = 0;
         while (at < stateBytes) {

@@ -71,6 +71,7 @@ public final class DurableSteps {
             case DurableStep.Probe _ -> StepResult.DONE;
             case DurableStep.CurrentEpoch(long epoch) -> {
                 epochs.writeCurrent(epoch);
+                snapshots.discardReceived();
                 yield StepResult.DONE;
             }
             case DurableStep.Truncate(long zxid, boolean reload, boolean savesCopy) ->
@@ -80,7 +81,7 @@ public final class DurableSteps {
                             DataTree tree,
                             boolean exact,
                             boolean containsOld) -> {
-                install(zxid, tree.image(), exact, containsOld);
+                install(zxid, tree, exact, containsOld);
                 yield StepResult.DONE;
             }
             case DurableStep.Belongs(Memberships now) -> {
@@ -134,8 +135,9 @@ public final class DurableSteps {
         return tree;
     }
 
-    private void install(long zxid, StateImage image, boolean exact, boolean containsOld)
+    private void install(long zxid, DataTree tree, boolean exact, boolean containsOld)
             throws IOException {
+        StateImage image = tree.image();
         if (image.lastZxid() != zxid) {
             throw new IllegalStateException(
                     "a state of "
@@ -145,7 +147,7 @@ public final class DurableSteps {
         }
         log.rest();
         String why = "A snapshot of " + Zxid.toString(zxid) + " replaces the data";
-        snapshots.install(image, exact, containsOld ? () -> {} : () -> replaced.save(why));
+        snapshots.install(tree, image, exact, containsOld ? () -> {} : () -> replaced.save(why));
         log.continueAfter(zxid);
     }
 }

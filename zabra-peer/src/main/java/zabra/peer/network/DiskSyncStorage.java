@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -97,9 +98,9 @@ public final class DiskSyncStorage implements SyncStorage {
     }
 
     @Override
-    public ReceivedState readState(long zxid, InputStream in) throws IOException {
+    public ReceivedState readState(long zxid, InputStream in, Executor writer) throws IOException {
         DataTree tree = trees.get();
-        long length = SnapshotStream.read(in, tree.load(zxid), znodeBytesMax);
+        long length = files.receive(zxid, in, tree, tree.load(zxid), znodeBytesMax, writer);
         return new ReceivedState(tree, length);
     }
 

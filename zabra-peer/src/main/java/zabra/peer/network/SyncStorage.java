@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.concurrent.Executor;
 import zabra.protocol.snapshot.StateImage;
 import zabra.tree.DataTree;
 
@@ -32,10 +33,11 @@ public interface SyncStorage {
      * Reads the bytes that follow a SNAP, with the signature.
      *
      * @param zxid the one in the SNAP
+     * @param writer writes the bytes to a temporary file, also after this call
      * @throws IOException if they end early
      * @throws zabra.protocol.MarshallingException if they are invalid
      */
-    ReceivedState readState(long zxid, InputStream in) throws IOException;
+    ReceivedState readState(long zxid, InputStream in, Executor writer) throws IOException;
 
     /** Transactions in order, one at a time. */
     interface History extends Closeable {

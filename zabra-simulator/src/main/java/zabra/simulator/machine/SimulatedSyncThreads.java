@@ -15,7 +15,9 @@ import zabra.peer.network.Transfer;
 import zabra.peer.network.Wire;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.simulator.world.Dice;
+import zabra.storage.SnapshotStream;
 import zabra.storage.StorageException;
 
 /** What takes long happens later, all at once. */
@@ -130,9 +132,12 @@ final class SimulatedSyncThreads implements SyncThreads {
                 return;
             }
             try {
-                storage.readState(zxid, new ByteArrayInputStream(all.toByteArray()));
+                SnapshotStream.read(
+                        new ByteArrayInputStream(all.toByteArray()),
+                        new EmptyVisitor(),
+                        Integer.MAX_VALUE);
                 done = true;
-                ReceivedState state = storage.readState(zxid, pipe);
+                ReceivedState state = storage.readState(zxid, pipe, Runnable::run);
                 loop.after(0, () -> receiver.received(state.tree(), state.length()));
             } catch (EOFException e) {
                 // More will come.
