@@ -87,6 +87,8 @@ ARGS
         find "$others/app/lib" "$app/app/lib" -maxdepth 1 -name '*.jar' -printf '/app/lib/%f\n' | sort
         echo '/app/lib/*'
     } | paste -sd: >>"$1"
+    # Only the runtime of the drop-in image has these modules, and bin/zabra has trained the cache with them.
+    [[ -z $drop_in ]] || sed -i '1i --add-modules=java.instrument,jdk.management.agent' "$1"
     # G1 in small containers, too, as in bin/zabra; but a collector that is named behind this file wins, where
     # two names would end the JVM. From JDK 27 on G1 is the choice of every JVM, and the flag has no effect.
     [ "$major" -ge 27 ] || sed -i '1i -XX:+AlwaysActAsServerClassMachine' "$1"

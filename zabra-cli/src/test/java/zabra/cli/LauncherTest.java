@@ -208,8 +208,7 @@ final class LauncherTest {
         assertThat(server()).contains(OURS).doesNotContain("-XX:FreqInlineSize=150");
     }
 
-    @Test
-    void anAotCacheIsUsedUnlessAnotherArchiveIsChosen() throws Exception {
+    private String makeCache() throws Exception {
         Outcome training = run("aot");
         String property = "-Dzabra.aot=";
         String cache =
@@ -219,6 +218,35 @@ final class LauncherTest {
                         .orElseThrow()
                         .substring(property.length());
         Files.writeString(Path.of(cache), "");
+        return cache;
+    }
+
+    @Test
+    void jmxAndItsExporterKeepTheAotCache() throws Exception {
+        String modules = "--add-modules=java.instrument,jdk.management.agent";
+        makeCache();
+        assertThat(server()).as("a Java without these modules").doesNotContain(modules);
+
+        Files.writeString(
+                home.resolve("jre/release"),
+                "JAVA_VERSION=\"25.0.4\"\nMODULES=\"java.instrument jdk.management.agent\"\n");
+        String cache = "-XX:AOTCache=" + makeCache();
+        assertThat(run("aot").lines()).contains("-Dzabra.aot.flag=" + modules);
+        Path agent =
+                Files.writeString(
+                        home.resolveSibling("agent.jar"), "io/prometheus/jmx/JavaAgent.class");
+        environment.put(
+                "SERVER_JVMFLAGS",
+                "-Dcom.sun.management.jmxremote -javaagent:" + agent + "=7071:a.yaml");
+        assertThat(server()).contains(cache, modules);
+
+        Files.writeString(agent, "another/Agent.class");
+        assertThat(server()).doesNotContain(cache, modules);
+    }
+
+    @Test
+    void anAotCacheIsUsedUnlessAnotherArchiveIsChosen() throws Exception {
+        String cache = makeCache();
         assertThat(server()).contains("-XX:AOTCache=" + cache, "-XX:+VerifySharedSpaces");
         environment.put("JAVA_TOOL_OPTIONS", "-Xshare:off");
         assertThat(server()).doesNotContain("-XX:AOTCache=" + cache);
@@ -250,7 +278,7 @@ final class LauncherTest {
                                 "JVMFLAGS",
                                 "-Xshare:auto",
                                 "SERVER_JVMFLAGS",
-                                "-Dcom.sun.management.jmxremote")
+                                "-javaagent:other.jar")
                         .entrySet()) {
             environment.clear();
             environment.put(objection.getKey(), objection.getValue());

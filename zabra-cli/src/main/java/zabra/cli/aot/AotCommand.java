@@ -19,7 +19,7 @@ import zabra.tools.aot.AotCache;
                 + " from then on. A server that may write there runs this command by itself if the"
                 + " cache is missing. Run it again after an update of the JDK: the JVM ignores a"
                 + " cache that does not match. It also ignores the cache with heaps of more than 32"
-                + " GB, ZGC, agents, or JMX over a port."
+                + " GB, ZGC, or an agent other than the JMX exporter."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the cache was written", "1:something failed; nothing was changed"},
@@ -35,7 +35,8 @@ public final class AotCommand extends Subcommand {
             throw new IOException("run this command by bin/zabra");
         }
         Path target = Path.of(name).toAbsolutePath();
-        AotCache.build(Path.of(launcher), target, report.text());
+        AotCache.build(
+                Path.of(launcher), target, System.getProperty("zabra.aot.flag", ""), report.text());
         report.jsonResult(new JsonObject().put("cache", target).put("bytes", Files.size(target)));
         return 0;
     }

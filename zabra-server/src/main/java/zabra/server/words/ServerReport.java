@@ -126,7 +126,8 @@ final class ServerReport {
 
     /** Up to four places, at least one, never an exponent: {@code 0.0}, {@code 1.1131}. */
     static String decimal(double value) {
-        if (!Double.isFinite(value)) {
+        // A server that has just started reports 0, and BigDecimal takes long to load.
+        if (value == 0 || !Double.isFinite(value)) {
             return "0.0";
         }
         BigDecimal rounded =

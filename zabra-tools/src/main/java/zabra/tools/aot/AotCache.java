@@ -40,14 +40,18 @@ public final class AotCache {
      * For the measurement only: with AOTMode the JVM fails if it cannot use the cache. Real servers
      * ignore such a cache.
      */
-    private static final List<String> WITH = List.of("-XX:AOTCache=" + CACHE, "-XX:AOTMode=on");
+    private static final String WITH = "-XX:AOTCache=" + CACHE + " -XX:AOTMode=on";
 
     private static final List<String> WITHOUT = List.of("-Xshare:auto");
 
     private AotCache() {}
 
-    /** Starts servers with the script {@code launcher}, and writes the cache to {@code target}. */
-    public static void build(Path launcher, Path target, PrintWriter out)
+    /**
+     * Starts servers with the script {@code launcher}, and writes the cache to {@code target}.
+     *
+     * @param flag the JVM flag that the launcher adds whenever it uses the cache; may be empty
+     */
+    public static void build(Path launcher, Path target, String flag, PrintWriter out)
             throws IOException, InterruptedException {
         if (!Files.isWritable(target.getParent())) {
             throw new IOException(target.getParent() + " cannot be written");
@@ -56,8 +60,8 @@ public final class AotCache {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory), "shutdown"));
         try {
             out.println("Training: running temporary servers for about 20 seconds");
-            Path cache = train(launcher, directory);
-            long withMillis = firstAnswerMillis(launcher, directory, WITH);
+            Path cache = train(launcher, directory, flag);
+            long withMillis = firstAnswerMillis(launcher, directory, List.of(WITH, flag));
             long withoutMillis = firstAnswerMillis(launcher, directory, WITHOUT);
             install(cache, target);
             out.printf(
@@ -70,7 +74,7 @@ public final class AotCache {
         }
     }
 
-    private static Path train(Path launcher, Path directory)
+    private static Path train(Path launcher, Path directory, String flag)
             throws IOException, InterruptedException {
         try (TrainingServer server = start(launcher, directory, WITHOUT)) {
             server.firstAnswerMillis();
@@ -85,6 +89,7 @@ public final class AotCache {
         List<InetSocketAddress> members =
                 ports.stream().map(port -> new InetSocketAddress(loopback, port)).toList();
         List<String> flags = new ArrayList<>(TRAINING);
+        flags.add(flag);
         flags.add(TrainedMembers.flag(ensemble));
         try (TrainingServer server = start(launcher, directory, flags)) {
             server.firstAnswerMillis();
