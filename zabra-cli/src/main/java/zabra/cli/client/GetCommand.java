@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
-import zabra.tools.files.FileJson;
+import zabra.server.export.NodeJson;
 
 /** Reads a znode. */
 @Command(
@@ -53,7 +53,7 @@ public final class GetCommand extends ZnodeCommand {
         if (data == null) {
             return json.put("data", null);
         }
-        FileJson.data(json, data);
+        NodeJson.putData(json, data);
         return json;
     }
 }

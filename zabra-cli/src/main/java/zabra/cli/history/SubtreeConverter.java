@@ -2,7 +2,7 @@ package zabra.cli.history;
 
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
-import zabra.tools.subtree.Node;
+import zabra.server.export.Node;
 
 /** Checks the path of a subtree. */
 final class SubtreeConverter implements ITypeConverter<String> {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
-import zabra.tools.text.AclLetters;
+import zabra.server.export.AclLetters;
 
 /** ACLs as people write them: {@code scheme:id:perms,…}. */
 final class AclText {

@@ -12,6 +12,7 @@ import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.server.export.NodeJson;
 
 /** Prints a state as JSON, an object on each line: the sessions, then the znodes. */
 final class SnapshotJson extends EmptyVisitor {
@@ -42,14 +43,14 @@ final class SnapshotJson extends EmptyVisitor {
         json.put("path", record.pathLength == 0 ? "/" : record.path());
         if (record.dataLength >= 0) {
             int begin = record.dataOffset;
-            FileJson.data(
+            NodeJson.putData(
                     json,
-                    FileJson.shown(
+                    DumpedData.shown(
                             record.path(),
                             Arrays.copyOfRange(
                                     record.dataBytes, begin, begin + record.dataLength)));
         }
-        FileJson.acl(json, acls.getOrDefault(record.aclKey, List.of()));
+        NodeJson.putAcl(json, acls.getOrDefault(record.aclKey, List.of()));
         json.put("czxid", Zxid.toString(record.czxid));
         json.put("mzxid", Zxid.toString(record.mzxid));
         json.put("pzxid", Zxid.toString(record.pzxid));

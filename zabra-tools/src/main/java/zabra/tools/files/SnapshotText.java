@@ -62,7 +62,7 @@ final class SnapshotText extends EmptyVisitor {
             out.println(
                     "  data = "
                             + Base64.getEncoder()
-                                    .encodeToString(FileJson.shown(record.path(), bytes)));
+                                    .encodeToString(DumpedData.shown(record.path(), bytes)));
         } else {
             out.println("  dataLength = " + length);
         }

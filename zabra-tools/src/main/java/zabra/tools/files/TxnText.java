@@ -14,6 +14,7 @@ import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.server.export.NodeJson;
 import zabra.tools.text.Dates;
 
 /** Formats a transaction as ZooKeeper's tool does, or as JSON. */
@@ -112,7 +113,8 @@ public final class TxnText {
                 ? ""
                 : shown.apply(
                         new String(
-                                FileJson.shown(path, data.toByteArray()), StandardCharsets.UTF_8));
+                                DumpedData.shown(path, data.toByteArray()),
+                                StandardCharsets.UTF_8));
     }
 
     /** One object on one line. */
@@ -149,7 +151,7 @@ public final class TxnText {
             }
             case Txn.SetAcl t -> {
                 json.put("path", t.path());
-                FileJson.acl(json, t.acl());
+                NodeJson.putAcl(json, t.acl());
                 json.put("version", t.version());
             }
             case Txn.Check t -> json.put("path", t.path()).put("version", t.version());
@@ -168,10 +170,10 @@ public final class TxnText {
     private static void created(JsonObject json, String path, Slice data, List<Acl> acl) {
         json.put("path", path);
         data(json, path, data);
-        FileJson.acl(json, acl);
+        NodeJson.putAcl(json, acl);
     }
 
     private static void data(JsonObject json, String path, Slice data) {
-        FileJson.data(json, data == null ? null : FileJson.shown(path, data.toByteArray()));
+        NodeJson.putData(json, data == null ? null : DumpedData.shown(path, data.toByteArray()));
     }
 }

@@ -9,6 +9,7 @@ import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Stat;
+import zabra.server.export.Node;
 
 /**
  * Finds the znodes above a subtree that an undo must look at: the missing ones, the first that

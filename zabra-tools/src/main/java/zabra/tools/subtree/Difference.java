@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import zabra.json.JsonObject;
 import zabra.protocol.Printable;
+import zabra.server.export.Node;
+import zabra.server.export.NodeJson;
 
 /** A znode that differs between two moments. One side is null if it did not exist. */
 public record Difference(Node before, Node after) {

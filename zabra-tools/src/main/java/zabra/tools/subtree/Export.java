@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,8 +14,10 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import zabra.client.ZabraClient;
-import zabra.json.JsonObject;
 import zabra.json.JsonReader;
+import zabra.server.export.ExportWriter;
+import zabra.server.export.Node;
+import zabra.server.export.NodeJson;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.tools.history.Moment;
@@ -35,30 +36,30 @@ public final class Export {
     private final String root;
     private final Origin origin;
     private final Consumer<String> progress;
-    private final CRC32C checksum = new CRC32C();
-    private long count;
-    private long revisions;
+    private final ExportWriter writer;
     private String last = "";
 
     private sealed interface Origin {}
 
-    private record Live(ZabraClient client, String servers) implements Origin {}
+    private record Live(ZabraClient client) implements Origin {}
 
     private record Past(PastTree<SortedTree> tree) implements Origin {}
 
-    private Export(String root, Origin origin, Consumer<String> progress) {
+    private Export(String root, Origin origin, ExportWriter writer, Consumer<String> progress) {
         this.root = root;
         this.origin = origin;
+        this.writer = writer;
         this.progress = progress;
     }
 
     public static Export ofEnsemble(
             ZabraClient client, String servers, String root, Consumer<String> progress) {
-        return new Export(root, new Live(client, servers), progress);
+        return new Export(root, new Live(client), ExportWriter.ofEnsemble(root, servers), progress);
     }
 
     public static Export ofPast(PastTree<SortedTree> tree, String root, Consumer<String> progress) {
-        return new Export(root, new Past(tree), progress);
+        return new Export(
+                root, new Past(tree), ExportWriter.ofPast(root, tree.point().json()), progress);
     }
 
     public Summary write(OutputStream out) throws IOException, InterruptedException {
@@ -67,21 +68,15 @@ public final class Export {
             if (origin instanceof Live) {
                 LiveNodes.checkAclVisible(node);
             }
-            add(node, out);
+            out.write(writer.add(node));
         }
-        if (count == 0) {
+        if (writer.znodes() == 0) {
             throw new IOException(root + " does not exist");
         }
         boolean instant = !(origin instanceof Live live) || isUnchanged(live.client());
-        line(
-                new JsonObject()
-                        .put("end", true)
-                        .put("znodes", count)
-                        .put("instant", instant)
-                        .put("crc32c", checksum.getValue()),
-                out);
+        out.write(writer.end(instant));
         out.flush();
-        return new Summary(count, instant);
+        return new Summary(writer.znodes(), instant);
     }
 
     /**
@@ -154,7 +149,7 @@ public final class Export {
     private long reread(Path partial) throws IOException {
         long length = 0;
         try (ExportReader reader = new ExportReader(partial)) {
-            Map<?, ?> wanted = (Map<?, ?>) JsonReader.read(header().toString());
+            Map<?, ?> wanted = (Map<?, ?>) JsonReader.read(writer.header());
             if (!reader.header().equals(wanted)) {
                 throw new IOException(
                         "%s is of %s, and not of %s. Repeat the first command, or delete the file"
@@ -165,12 +160,13 @@ public final class Export {
             for (Node next = node == null ? null : readable(reader);
                     next != null;
                     next = readable(reader)) {
-                length += add(node, OutputStream.nullOutputStream());
+                length += writer.add(node).length;
+                last = node.path();
                 node = next;
             }
         }
         // The reader also accepts what an editor has saved, but that cannot be continued.
-        if (checksum(partial, length) != checksum.getValue()) {
+        if (checksum(partial, length) != writer.checksum()) {
             throw changed(partial, null);
         }
         return length;
@@ -208,24 +204,12 @@ public final class Export {
         }
     }
 
-    private JsonObject header() {
-        JsonObject json =
-                new JsonObject()
-                        .put("format", ExportReader.FORMAT)
-                        .put("version", ExportReader.VERSION)
-                        .put("root", root);
-        return switch (origin) {
-            case Live live -> json.put("servers", live.servers());
-            case Past past -> json.put("moment", past.tree().point().json());
-        };
-    }
-
     private Nodes remaining() throws IOException, InterruptedException {
         return switch (origin) {
             case Live live -> new LiveNodes(live.client(), root, last);
             case Past past -> {
                 Nodes nodes = PastNodes.ofExisting(past.tree(), root);
-                for (long i = 0; i < count; i++) {
+                for (long i = 0; i < writer.znodes(); i++) {
                     nodes.next();
                 }
                 yield nodes;
@@ -233,23 +217,6 @@ public final class Export {
         };
     }
 
-    private int add(Node node, OutputStream out) throws IOException {
-        int length = count++ == 0 ? line(header(), out) : 0;
-        last = node.path();
-        revisions = node.revision().hash(revisions, last);
-        return length + line(NodeJson.write(node), out);
-    }
-
-    private int line(JsonObject json, OutputStream out) throws IOException {
-        byte[] bytes = (json + "\n").getBytes(StandardCharsets.UTF_8);
-        checksum.update(bytes);
-        out.write(bytes);
-        return bytes.length;
-    }
-
-    /**
-     * If a second pass finds the same revisions, all znodes were as exported between the passes.
-     */
     private boolean isUnchanged(ZabraClient client) throws InterruptedException {
         progress.accept("Checking whether the subtree has changed");
         TreeWalk walk = TreeWalk.of(client, root, path -> !Node.isSystem(path));
@@ -257,6 +224,6 @@ public final class Export {
         for (TreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             again = Node.Revision.of(found.stat().orElseThrow()).hash(again, found.path());
         }
-        return again == revisions;
+        return again == writer.revisions();
     }
 }

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import zabra.json.JsonReader;
 import zabra.protocol.Paths;
+import zabra.server.export.ExportWriter;
+import zabra.server.export.Node;
+import zabra.server.export.NodeJson;
 import zabra.tools.text.EditedLines;
 import zabra.tools.text.TreeOrder;
 
@@ -17,9 +20,6 @@ import zabra.tools.text.TreeOrder;
  * has returned null.
  */
 final class ExportReader implements Nodes, Closeable {
-    static final String FORMAT = "zabra-export";
-    static final int VERSION = 1;
-
     private static final String NO_EXPORT = "this is not an export";
     private static final String EDITED = "\"crc32c\":\"edited\"";
 
@@ -52,14 +52,14 @@ final class ExportReader implements Nodes, Closeable {
         in = EditedLines.open(file);
         try {
             header = readLine(NO_EXPORT + ", which has one JSON object on each line");
-            if (!FORMAT.equals(header.get("format"))
+            if (!ExportWriter.FORMAT.equals(header.get("format"))
                     || !(header.get("root") instanceof String path)) {
                 throw invalid(NO_EXPORT);
             }
             if (!(header.get("version") instanceof Integer version)) {
                 throw invalid("the field version must be a whole number");
             }
-            if (version != VERSION) {
+            if (version != ExportWriter.VERSION) {
                 throw invalid("this Zabra cannot read version " + version + " of the format");
             }
             root = path;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import zabra.client.ZabraClient;
 import zabra.protocol.Paths;
+import zabra.server.export.Node;
 
 /**
  * Writes an export into an ensemble. The plan reads the whole file, so a damaged one changes

@@ -8,11 +8,11 @@ import zabra.client.Permissions;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
-import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
+import zabra.server.export.Node;
 import zabra.tools.text.TreeOrder;
 
 /**
@@ -106,19 +106,13 @@ final class LiveNodes implements Nodes {
         }
     }
 
-    /**
-     * Servers hide password hashes from a client without the ADMIN permission. A copy of such an
-     * ACL would lock its user out.
-     */
     static void checkAclVisible(Node node) throws IOException {
-        for (Acl entry : node.acl()) {
-            if (entry.id().scheme().equals("digest") && entry.id().id().endsWith(":x")) {
-                throw new IOException(
-                        "the server hides the ACL of "
-                                + node.path()
-                                + ". Use --auth-file with the super user, or with a user who has"
-                                + " the ADMIN permission");
-            }
+        if (node.hasHiddenAcl()) {
+            throw new IOException(
+                    "the server hides the ACL of "
+                            + node.path()
+                            + ". Use --auth-file with the super user, or with a user who has"
+                            + " the ADMIN permission");
         }
     }
 }

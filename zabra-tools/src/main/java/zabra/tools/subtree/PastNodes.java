@@ -3,6 +3,7 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import zabra.server.export.Node;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 
@@ -55,6 +56,8 @@ public final class PastNodes implements Nodes {
         while (entry != null && Node.isSystem(entry.path())) {
             entry = cursor.next();
         }
-        return entry == null ? null : Node.of(entry);
+        return entry == null
+                ? null
+                : Node.of(entry.path(), entry.data(), entry.acl(), entry.stat());
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
+import zabra.server.export.Node;
 import zabra.tools.subtree.Step.Action;
 
 /**

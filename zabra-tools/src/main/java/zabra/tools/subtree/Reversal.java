@@ -5,6 +5,7 @@ import java.util.List;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
+import zabra.server.export.Node;
 import zabra.tools.history.Mistake;
 import zabra.tools.subtree.Step.Action;
 

@@ -9,6 +9,7 @@ import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
+import zabra.server.export.Node;
 
 /**
  * Tells which ACLs let a session write children, and opens a read-only znode for that session. Only

@@ -10,6 +10,7 @@ import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Stat;
+import zabra.server.export.Node;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 

@@ -2,6 +2,7 @@ package zabra.tools.subtree;
 
 import java.io.IOException;
 import java.util.Locale;
+import zabra.server.export.Node;
 
 /**
  * One step that makes a live subtree like a wanted one, or a difference that stays.

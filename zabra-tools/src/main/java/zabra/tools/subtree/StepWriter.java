@@ -18,6 +18,7 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Paths;
+import zabra.server.export.Node;
 
 /**
  * Makes steps in an ensemble, many in each multi. A step fails if the version of its znode has

@@ -8,6 +8,7 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 import zabra.client.ZabraClient;
 import zabra.protocol.Paths;
+import zabra.server.export.Node;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
@@ -137,7 +138,10 @@ public final class TakeBack implements Merge {
                                 znode == null ? null : znode.path(),
                                 change == null ? null : change.path())
                         <= 0) {
-                    history = new ZnodeHistory(znode.path(), Node.of(znode));
+                    history =
+                            new ZnodeHistory(
+                                    znode.path(),
+                                    Node.of(znode.path(), znode.data(), znode.acl(), znode.stat()));
                     znode = znodes.next();
                 } else {
                     history = new ZnodeHistory(change.path(), null);

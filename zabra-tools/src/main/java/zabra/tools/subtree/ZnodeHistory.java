@@ -1,9 +1,9 @@
 package zabra.tools.subtree;
 
 import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.server.export.Node;
 import zabra.tools.history.Habits;
 import zabra.tools.history.SortedChanges;
-import zabra.tools.history.SortedTree;
 
 /**
  * Follows the changes of one path, and works out its znode as it would be without the mistake. The
@@ -83,7 +83,7 @@ final class ZnodeHistory {
     private void create(SortedChanges.Entry change, boolean own) {
         ZnodeRecord stat = new ZnodeRecord();
         stat.ephemeralOwner = change.number();
-        replace(Node.of(new SortedTree.Entry(path, change.data(), change.acl(), stat)));
+        replace(Node.of(path, change.data(), change.acl(), stat));
         touched &= own || (without != null && !without.isEphemeral());
         replaced = touched && without != null && !logged.hasDataOf(without);
         nameReused = replaced && !own && Habits.isSequential(path);

@@ -29,6 +29,7 @@ import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.server.export.Node;
 import zabra.tools.connect.TestServer;
 
 /** Exports of a running server, and what import makes of them. */

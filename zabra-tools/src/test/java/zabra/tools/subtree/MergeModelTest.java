@@ -22,6 +22,7 @@ import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.Paths;
+import zabra.server.export.Node;
 import zabra.tools.connect.TestServer;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;

@@ -1,4 +1,4 @@
-package zabra.tools.text;
+package zabra.server.export;
 
 import java.util.List;
 import zabra.protocol.Acl;

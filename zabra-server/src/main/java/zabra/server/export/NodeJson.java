@@ -1,34 +1,35 @@
-package zabra.tools.subtree;
+package zabra.server.export;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Id;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
-import zabra.tools.files.FileJson;
-import zabra.tools.text.AclLetters;
 
 /** Converts a znode to and from its line in an export. */
-final class NodeJson {
+public final class NodeJson {
     private static final String KINDS = "persistent, ephemeral, container or ttl";
     private static final String ACL = "a list such as [\"world:anyone:cdrwa\"]";
 
     private NodeJson() {}
 
-    static JsonObject write(Node node) {
+    public static JsonObject write(Node node) {
         JsonObject json = new JsonObject().put("path", node.path());
         if (node.data() == null) {
             json.put("data", null);
         }
-        FileJson.data(json, node.bytes());
-        FileJson.acl(json, node.acl());
+        putData(json, node.bytes());
+        putAcl(json, node.acl());
         json.put("kind", node.kind().name().toLowerCase(Locale.ROOT));
         if (node.kind() == Node.Kind.TTL) {
             json.put("ttl", node.ttlMillis());
@@ -41,8 +42,29 @@ final class NodeJson {
                 .put("aversion", revision.aversion());
     }
 
+    /** Adds valid UTF-8 as {@code data}, other bytes as {@code base64}, and nothing for null. */
+    public static void putData(JsonObject json, byte @Nullable [] data) {
+        if (data == null) {
+            return;
+        }
+        try {
+            json.put("data", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)));
+        } catch (CharacterCodingException e) {
+            json.put("base64", Base64.getEncoder().encodeToString(data));
+        }
+    }
+
+    /** As {@code scheme:id:cdrwa}. */
+    public static void putAcl(JsonObject json, List<Acl> acl) {
+        json.put("acl", acl.stream().map(NodeJson::entry));
+    }
+
+    private static String entry(Acl acl) {
+        return acl.id().scheme() + ":" + acl.id().id() + ":" + AclLetters.of(acl.perms());
+    }
+
     /** Fails with an {@link IllegalArgumentException} if a field is missing or invalid. */
-    static Node read(Map<?, ?> json) {
+    public static Node read(Map<?, ?> json) {
         Node.Kind kind =
                 parsed(
                         json,
@@ -68,7 +90,7 @@ final class NodeJson {
                         integer(json, "aversion")));
     }
 
-    private static Slice data(Map<?, ?> json) {
+    private static @Nullable Slice data(Map<?, ?> json) {
         if (json.containsKey("data") == json.containsKey("base64")) {
             throw new IllegalArgumentException("expected either data or base64");
         }
@@ -100,7 +122,7 @@ final class NodeJson {
     }
 
     /** Half a surrogate pair has no bytes in UTF-8, and would become a question mark. */
-    static String text(Map<?, ?> json, String field) {
+    private static String text(Map<?, ?> json, String field) {
         if (json.get(field) instanceof String text
                 && text.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE)) {
             return text;
@@ -108,7 +130,7 @@ final class NodeJson {
         throw invalid(field, "text in quotes");
     }
 
-    static long number(Map<?, ?> json, String field, long least, long most) {
+    public static long number(Map<?, ?> json, String field, long least, long most) {
         Object value = json.get(field);
         if (value instanceof Integer || value instanceof Long) {
             long number = ((Number) value).longValue();
@@ -123,7 +145,7 @@ final class NodeJson {
         return (int) number(json, field, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    static long zxid(Map<?, ?> json, String field) {
+    public static long zxid(Map<?, ?> json, String field) {
         return parsed(
                 json,
                 field,

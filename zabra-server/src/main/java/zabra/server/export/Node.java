@@ -1,19 +1,18 @@
-package zabra.tools.subtree;
+package zabra.server.export;
 
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
 import zabra.protocol.snapshot.ZnodeRecord;
-import zabra.tools.history.PastTree;
-import zabra.tools.history.SortedTree;
 
 /**
- * A znode outside a server.
+ * A copy of a znode, outside the tree.
  *
  * @param data null is different from empty
  * @param ttlMillis 0 unless the kind is TTL
@@ -22,7 +21,7 @@ import zabra.tools.history.SortedTree;
  */
 public record Node(
         String path,
-        Slice data,
+        @Nullable Slice data,
         List<Acl> acl,
         Kind kind,
         long ttlMillis,
@@ -38,12 +37,12 @@ public record Node(
 
     /** The parts of a stat that change with the data, the children or the ACL. */
     public record Revision(long mzxid, long pzxid, int version, int aversion) {
-        static Revision of(Stat stat) {
+        public static Revision of(Stat stat) {
             return new Revision(stat.mzxid(), stat.pzxid(), stat.version(), stat.aversion());
         }
 
         /** Adds a path and this revision to a hash. */
-        long hash(long before, String path) {
+        public long hash(long before, String path) {
             long hash = before;
             for (long value : new long[] {path.hashCode(), mzxid, pzxid, aversion}) {
                 hash = Long.rotateLeft((hash ^ value) * 0x9E3779B97F4A7C15L, 29);
@@ -57,29 +56,33 @@ public record Node(
         return Paths.isIn(path, "/zookeeper");
     }
 
-    static Node of(String path, Slice data, List<Acl> acl, Stat stat, long owner) {
+    public static Node of(String path, @Nullable Slice data, List<Acl> acl, Stat stat, long owner) {
         // The cversion counts creates and deletes, and the sequence number only creates.
         int sequence = (stat.cversion() + stat.numChildren()) >>> 1;
         return of(path, data, acl, owner, sequence, Revision.of(stat));
     }
 
-    static Node of(SortedTree.Entry entry) {
-        ZnodeRecord stat = entry.stat();
+    public static Node of(String path, @Nullable Slice data, List<Acl> acl, ZnodeRecord stat) {
         return of(
-                entry.path(),
-                entry.data(),
-                entry.acl(),
+                path,
+                data,
+                acl,
                 stat.ephemeralOwner,
                 stat.cversion,
                 new Revision(stat.mzxid, stat.pzxid, stat.version, stat.aversion));
     }
 
     private static Node of(
-            String path, Slice data, List<Acl> acl, long owner, int sequence, Revision revision) {
+            String path,
+            @Nullable Slice data,
+            List<Acl> acl,
+            long owner,
+            int sequence,
+            Revision revision) {
         Kind kind = owner == 0 ? Kind.PERSISTENT : Kind.EPHEMERAL;
         if (owner == EphemeralOwner.CONTAINER) {
             kind = Kind.CONTAINER;
-        } else if (PastTree.OPTIONS.isTtl(owner)) {
+        } else if (EphemeralOwner.isTtl(owner, true)) {
             kind = Kind.TTL;
         }
         return new Node(
@@ -92,27 +95,37 @@ public record Node(
                 revision);
     }
 
-    boolean isEphemeral() {
+    public boolean isEphemeral() {
         return kind == Kind.EPHEMERAL;
     }
 
-    byte[] bytes() {
+    public byte @Nullable [] bytes() {
         return data == null ? null : data.toByteArray();
     }
 
-    boolean hasDataOf(Node other) {
+    public boolean hasDataOf(Node other) {
         return Objects.equals(data, other.data);
     }
 
-    boolean hasAclOf(Node other) {
+    public boolean hasAclOf(Node other) {
         return acl.equals(other.acl) || Set.copyOf(acl).equals(Set.copyOf(other.acl));
     }
 
-    Node with(Slice otherData, List<Acl> otherAcl, int otherSequence) {
+    /**
+     * Servers hide password hashes from a client without the ADMIN permission. A copy of such an
+     * ACL would lock its user out.
+     */
+    public boolean hasHiddenAcl() {
+        return acl.stream()
+                .map(Acl::id)
+                .anyMatch(id -> id.scheme().equals("digest") && id.id().endsWith(":x"));
+    }
+
+    public Node with(@Nullable Slice otherData, List<Acl> otherAcl, int otherSequence) {
         return new Node(path, otherData, otherAcl, kind, ttlMillis, otherSequence, revision);
     }
 
-    Node at(String other) {
+    public Node at(String other) {
         return new Node(other, data, acl, kind, ttlMillis, sequence, revision);
     }
 }
