@@ -42,6 +42,8 @@ class ConsoleAccessTest {
                     "overview",
                     "outlook",
                     "download",
+                    "export",
+                    "export-next",
                     "capacity",
                     "session-list",
                     "children",

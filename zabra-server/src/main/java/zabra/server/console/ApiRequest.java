@@ -46,6 +46,10 @@ record ApiRequest(Map<?, ?> fields) {
         throw ApiException.invalid("Expected a JSON object.");
     }
 
+    boolean has(String name) {
+        return fields.containsKey(name);
+    }
+
     String text(String name) throws ApiException {
         return field(name, String.class);
     }
@@ -99,7 +103,7 @@ record ApiRequest(Map<?, ?> fields) {
 
     /** Null if the field is null. */
     byte[] base64(String name) throws ApiException {
-        if (fields.containsKey(name) && fields.get(name) == null) {
+        if (has(name) && fields.get(name) == null) {
             return null;
         }
         try {

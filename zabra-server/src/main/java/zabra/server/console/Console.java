@@ -28,6 +28,7 @@ public final class Console implements AutoCloseable {
     static final Executor THREADS = task -> Thread.ofVirtual().name(THREAD_NAME).start(task);
 
     private final Logins logins;
+    private final ExportApi exports;
     private final ConsolePages pages;
     private final PeriodicTask timer = new PeriodicTask(THREAD_NAME);
 
@@ -77,7 +78,15 @@ public final class Console implements AutoCloseable {
         pages.add("login", Access.OPEN, login::logIn);
         pages.add("logout", Access.OPEN, (user, _) -> login.logOut(user));
         pages.add("overview", Access.READ, (user, _) -> overview.overview(user));
-        TreeApi tree = new TreeApi(browser);
+        exports = new ExportApi(browser, members.ownId(), clock);
+        addTreeCalls(new TreeApi(browser));
+        new LoadApi(dispatcher, status).addTo(pages);
+        pages.add("access", Access.READ, new AccessApi(dispatcher)::overview);
+        pages.add("set-limit", Access.WRITE, LimitsApi::setLimit);
+        pages.add("remove-limit", Access.WRITE, LimitsApi::removeLimit);
+    }
+
+    private void addTreeCalls(TreeApi tree) {
         pages.add("children", Access.READ, tree::children);
         pages.add("download", Access.READ, TreeApi::download);
         pages.add("get", Access.READ, TreeApi::get);
@@ -86,10 +95,8 @@ public final class Console implements AutoCloseable {
         pages.add("delete", Access.WRITE, TreeApi::delete);
         pages.add("set-acl", Access.WRITE, tree::setAcl);
         pages.add("delete-below", Access.WRITE, tree::deleteBelow);
-        new LoadApi(dispatcher, status).addTo(pages);
-        pages.add("access", Access.READ, new AccessApi(dispatcher)::overview);
-        pages.add("set-limit", Access.WRITE, LimitsApi::setLimit);
-        pages.add("remove-limit", Access.WRITE, LimitsApi::removeLimit);
+        pages.add("export", Access.READ, exports::begin);
+        pages.add("export-next", Access.READ, exports::next);
     }
 
     /** The pages for the console's port. */
@@ -99,7 +106,12 @@ public final class Console implements AutoCloseable {
 
     public void start() {
         pages.serveMembers();
-        timer.start(IDLE_CHECK, logins::closeIdle);
+        timer.start(
+                IDLE_CHECK,
+                () -> {
+                    exports.closeIdle();
+                    logins.closeIdle();
+                });
     }
 
     /**

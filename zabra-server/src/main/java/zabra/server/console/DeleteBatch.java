@@ -3,7 +3,6 @@ package zabra.server.console;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import zabra.peer.load.Accounting;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
@@ -17,11 +16,6 @@ final class DeleteBatch {
     private static final int PATHS_MAX = 500;
     private static final int CHARACTERS_MAX = 16_000;
     private static final int DEPTH_MAX = 200;
-
-    interface Children {
-        /** Visits children until there are enough. Returns false if it cannot read the parent. */
-        boolean visit(String parent, ZnodeView.ChildVisitor visitor, BooleanSupplier enough);
-    }
 
     private record Child(String name, boolean isParent) {}
 
@@ -42,11 +36,11 @@ final class DeleteBatch {
         }
     }
 
-    private final Children children;
+    private final ChildSource children;
     private final List<String> paths = new ArrayList<>();
     private long characters;
 
-    DeleteBatch(Children children) {
+    DeleteBatch(ChildSource children) {
         this.children = children;
     }
 

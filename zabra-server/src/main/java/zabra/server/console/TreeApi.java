@@ -39,6 +39,9 @@ final class TreeApi {
         }
         // This request needs the same permission, and counts for the user's limits.
         user.request(OpCode.EXISTS, out -> out.writeString(path).writeBoolean(false));
+        if (request.has("around")) {
+            return browser.listAround(path, request.text("around"), user.identities());
+        }
         NameFilter filter = new NameFilter(text);
         return request.flag("deep")
                 ? browser.search(path, filter, user.identities())
@@ -76,7 +79,8 @@ final class TreeApi {
         return new JsonObject().put("data", piece(data, request.number("offset")));
     }
 
-    private static String piece(byte[] data, int offset) {
+    /** At most {@link #DATA_BYTES_MAX} bytes, in base64. */
+    static String piece(byte[] data, int offset) {
         if (data == null) {
             return null;
         }
@@ -209,7 +213,7 @@ final class TreeApi {
         return now.version();
     }
 
-    private static Stat stat(UserSession user, String path) throws ApiException {
+    static Stat stat(UserSession user, String path) throws ApiException {
         return Stat.read(
                 user.request(OpCode.EXISTS, out -> out.writeString(path).writeBoolean(false)));
     }

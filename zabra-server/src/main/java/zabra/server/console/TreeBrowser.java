@@ -60,6 +60,14 @@ public final class TreeBrowser {
                                 .toList());
     }
 
+    /** The page of children that has this name near its middle. */
+    synchronized JsonObject listAround(String path, String name, List<Id> identities)
+            throws ApiException {
+        PageStart start = new PageStart(name);
+        visit(path, new ZnodeView(), identities, start, () -> false);
+        return list(path, new NameFilter(""), start.after(), identities);
+    }
+
     /** The first znodes at any depth whose names match. Their names are relative to the path. */
     synchronized JsonObject search(String path, NameFilter filter, List<Id> identities) {
         access.of(identities).tried(path, Need.READ);
@@ -96,9 +104,12 @@ public final class TreeBrowser {
                                 && acls.allows(view.acl(), Acl.DELETE, identities))) {
             throw ApiException.of(ErrorCode.NOAUTH);
         }
-        return new DeleteBatch((parent, visitor, enough) ->
-                visit(parent, view, identities, visitor, enough))
-                .below(path);
+        return new DeleteBatch(childrenFor(identities)).below(path);
+    }
+
+    ChildSource childrenFor(List<Id> identities) {
+        return (parent, visitor, enough) ->
+                visit(parent, new ZnodeView(), identities, visitor, enough);
     }
 
     /**

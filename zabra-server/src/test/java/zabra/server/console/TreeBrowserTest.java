@@ -77,6 +77,25 @@ class TreeBrowserTest {
         assertThat(seen).isEqualTo(all);
     }
 
+    @ParameterizedTest
+    @CsvSource({"300, 0", "40, 5000", "3, 70000"})
+    void thePageAroundANameHasThatName(int count, int nameLength) throws ApiException {
+        List<String> all = fill(count, "x".repeat(nameLength));
+        for (String name : all) {
+            List<String> page = names(browser.listAround("/p", name, List.of()));
+            assertThat(page).contains(name);
+            assertThat(all).containsSequence(page);
+        }
+    }
+
+    @Test
+    void anExportRefusesMoreChildrenThanItCanRemember() {
+        fill(100, "x".repeat(50_000));
+        ExportOrder order = new ExportOrder("/p");
+        assertThatThrownBy(() -> order.descend(order.next(), browser.childrenFor(List.of())))
+                .hasMessageContaining("too many children");
+    }
+
     @Test
     void aSliceIsSmallAndRepeatsNoChildWhenTheParentShrinks() {
         List<String> all = fill(10_000, "");
