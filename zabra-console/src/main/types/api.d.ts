@@ -70,6 +70,7 @@ type Stat = {
 };
 type Znode = { path: string; data: string | null; stat: Stat; descendants: number; acl: AclEntry[] };
 type ChildRow = { name: string; children?: number; bytes?: number; ephemeral?: boolean };
+type ExportPiece = { data: string; znodes: number; instant: boolean; ticket: string | null };
 type ChildPage = { rows: ChildRow[]; matches: number; before: number; complete: boolean; unreadable: number };
 
 type ClientInfo = { session: string; address: string; identities: string[]; server: number | null; limitedBy?: string };
@@ -151,7 +152,9 @@ type Calls = {
   overview: [object, OverviewReport];
   outlook: [object, CapacityReport & { timeline: TimelineEntry[]; charts: ServerSamples[] }];
   capacity: [{ of: "" }, CapacityReport];
-  children: [{ path: string; filter: string; after: string; deep: boolean }, ChildPage];
+  children: [{ path: string; filter: string; after: string; deep: boolean; around?: string }, ChildPage];
+  export: [{ path: string }, ExportPiece];
+  "export-next": [{ ticket: string }, ExportPiece];
   get: [{ path: string }, Znode];
   create: [{ path: string; data: string | null; sequential: boolean; acl: AclEntry[] }, { path: string }];
   set: [{ path: string; data: string | null; mzxid: string }, object];

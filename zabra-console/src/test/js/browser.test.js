@@ -1,6 +1,7 @@
 // Uses the console of a follower in Chromium. The tests share three servers, which the last test kills.
 
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer, request } from "node:http";
@@ -128,6 +129,65 @@ test("downloads all of a large znode, and warns of its size until it is gone", a
   await warning.waitFor();
   await client.delete("/large");
   await warning.waitFor({ state: "detached" });
+});
+
+test("a link shows a znode among its siblings and ancestors", async () => {
+  const list = page.getByRole("region", { name: "Children" });
+  await open("tree?path=/a/job-1180");
+  await see("131–230 of 250");
+  assert.deepEqual(await list.locator(".opened").allTextContents(), ["/", "a"]);
+  await list.locator('[aria-current="true"]', { hasText: "job-1180" }).waitFor();
+  await follow("First");
+  await see("1–100 of 250");
+  await client.create("/a/job-1200/step");
+  await open("tree?path=/a/job-1200");
+  for (const text of ["job-1197", "step", "job-1203"]) await see(text, "Children");
+  await follow("243 more");
+  await see("151–250 of 250");
+});
+
+test("shows gzipped data as text, and says if that is only a part", async () => {
+  const small = gzipSync('{"id":"<b>table"}');
+  const numbers = Array.from({ length: 20_000 }, (_, index) => createHash("sha1").update(`${index}`).digest("hex"));
+  for (const [name, data, ...texts] of /** @type {const} */ ([
+    ["small", small, '"id": "<b>table"', "the 17 B of the unpacked"],
+    ["huge", gzipSync("€uro and cent\n\n".repeat(500_000)), "€uro", /first 1(\.0)? MiB of the unpacked/],
+    ["long", gzipSync(numbers.join("\n")), numbers[0], /first .* KiB of the unpacked/],
+    ["damaged", small.subarray(0, -4), "1f 8b 08", "cannot be unpacked"],
+  ])) {
+    await client.create(`/gzip-${name}`, data);
+    await open(`tree?path=/gzip-${name}`);
+    for (const text of texts) await see(text, "Data");
+  }
+});
+
+test("saves an export only if it is complete, and asks if the subtree has changed", async () => {
+  await client.create("/export");
+  await client.create("/export/long", "x".repeat(600_000));
+  await client.create("/export/secret", "", { only: "app:secret" });
+  let downloads = 0;
+  page.on("download", () => downloads++);
+  /** @param {string} button */
+  async function lastLine(button) {
+    const [file] = await Promise.all([page.waitForEvent("download"), submit(button)]);
+    assert.equal(file.suggestedFilename(), "export.jsonl");
+    return (await readFile(await file.path(), "utf8")).split("\n").at(-2) ?? "";
+  }
+  const begin = () => click("Export").then(() => see("Export this subtree"));
+  await open("tree?path=/export");
+  await see("secret", "Children");
+  await begin();
+  await click("Export");
+  await see("The export stopped at /export/secret");
+  await client.delete("/export/secret");
+  assert.match(await lastLine("Export"), /"znodes":2,"instant":true/);
+  await page.route("**/export-next", (route) => client.set("/export", "new").then(() => route.continue()));
+  await begin();
+  await click("Export");
+  await see("not of one instant");
+  await page.unrouteAll();
+  assert.match(await lastLine("Save anyway"), /"znodes":2,"instant":false/);
+  assert.equal(downloads, 2);
 });
 
 test("a recursive delete shows its count, and asks again if the subtree has grown", async () => {

@@ -93,6 +93,7 @@ setInterval(() => odd.get(`${long}/child`, true).catch(() => {}), 4);
 await shoot("long-name", `tree?path=${long}`);
 await shoot("acl", "", "Edit ACL");
 await shoot("delete", "tree?path=/queue", "Delete");
+await shoot("export", "tree?path=/queue", "Export");
 await shoot("lock", "tree?path=/lock");
 await shoot("root", "tree");
 await shoot("znode", "tree?path=/config/billing&in=/config");

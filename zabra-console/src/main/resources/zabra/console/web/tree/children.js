@@ -1,31 +1,22 @@
 import { h } from "preact";
 import { useEffect } from "preact/hooks";
-import { useCall } from "../api.js";
 import { link, useFilterText } from "../route.js";
 import { checkbox } from "../ui/form.js";
-import { plural, size, visible, whole } from "../ui/format.js";
-import { icon } from "../ui/icon.js";
+import { plural, whole } from "../ui/format.js";
 import { empty, loaded } from "../ui/parts.js";
 import { a, button, div, input, li, ol, p, section, span } from "../ui/tags.js";
-import { childPath, parentPath } from "./paths.js";
-
-/** A longer list is only read again on request, because the server looks at every name for each page. */
-const REFRESHED_MAX = 10_000;
+import { useChildPage } from "./listing.js";
+import { Outline } from "./outline.js";
+import { childPath } from "./paths.js";
+import { znodeRow } from "./row.js";
 
 /** @param {{parent: string, query: ViewProps["query"], changes: number}} props */
 export function ChildList({ parent, query, changes }) {
   const filter = query.find ?? "";
   const deep = Boolean(query.deep && filter);
-  const result = useCall("children", { path: parent, filter, deep, after: query.after ?? "" }, 0);
-  const live = !filter && (result.value?.matches ?? 0) <= REFRESHED_MAX;
-  useEffect(() => {
-    if (changes) result.reload();
-  }, [changes]);
-  useEffect(() => {
-    if (!live || !(result.value || result.error)) return;
-    const timer = setInterval(() => document.hidden || result.reload(), 3000);
-    return () => clearInterval(timer);
-  }, [live, result.value, result.error]);
+  const around = filter || query.after ? undefined : query.around;
+  const { result, live } = useChildPage({ path: parent, filter, deep, after: query.after ?? "", around }, changes);
+  useEffect(scrollToSelected, [parent, Boolean(result.value)]);
   useEffect(() => {
     addEventListener("keydown", moveFocus);
     return () => removeEventListener("keydown", moveFocus);
@@ -33,23 +24,28 @@ export function ChildList({ parent, query, changes }) {
   return section(
     { class: "card children", "aria-label": "Children" },
     h(SearchBox, { query }),
-    parent !== "/" &&
-      a(
-        { id: "up", class: "child muted", href: link("tree", { path: parentPath(parent) }) },
-        icon("up"),
-        span("name", `Up to ${visible(parentPath(parent))}`),
-      ),
-    loaded(result, (page) => [
-      page.rows.length === 0 && empty(filter ? "No name matches" : "No children"),
-      ol(
-        "",
-        page.rows.map((row) => li({ key: row.name }, childLink(parent, row, query))),
-      ),
-      !page.complete && p("note", "The search stopped early. Type more, or search in a smaller subtree."),
-      page.unreadable > 0 && p("note", `The search could not read ${plural(page.unreadable, "subtree")}.`),
-      pager(page, query, !live && button({ class: "text", onClick: result.reload }, "Refresh")),
-    ]),
+    h(
+      Outline,
+      { path: parent, selected: query.path ?? "/", changes },
+      loaded(result, (page) => [
+        page.rows.length === 0 && empty(filter ? "No name matches" : "No children"),
+        ol(
+          "",
+          page.rows.map((row) => li({ key: row.name }, childLink(parent, row, query))),
+        ),
+        !page.complete && p("note", "The search stopped early. Type more, or search in a smaller subtree."),
+        page.unreadable > 0 && p("note", `The search could not read ${plural(page.unreadable, "subtree")}.`),
+        pager(page, query, !live && button({ class: "text", onClick: result.reload }, "Refresh")),
+      ]),
+    ),
   );
+}
+
+/** Scrolls only the list, and not the page. */
+function scrollToSelected() {
+  const row = /** @type {HTMLElement | null} */ (document.querySelector('li > .child[aria-current="true"]'));
+  const list = row?.closest("ol");
+  if (row && list) list.scrollTop = row.offsetTop - list.clientHeight / 2;
 }
 
 /**
@@ -81,32 +77,18 @@ function SearchBox({ query }) {
 }
 
 /**
- * A child without children opens beside its siblings.
+ * A child without children keeps the list as it is.
  * @param {string} parent
  * @param {ChildRow} row
  * @param {ViewProps["query"]} query
  */
 function childLink(parent, row, query) {
   const path = childPath(parent, row.name);
-  const [symbol, aside] = describe(row);
-  return a(
-    {
-      class: `child ${symbol}`,
-      title: visible(row.name),
-      href: link("tree", row.children ? { path } : { ...query, path, in: parent, as: "" }),
-      "aria-current": path === query.path,
-    },
-    icon(symbol),
-    span("name mono", visible(row.name)),
-    span("muted", aside),
+  return znodeRow(
+    row,
+    link("tree", row.children ? { path } : { ...query, path, in: parent, as: "" }),
+    path === query.path,
   );
-}
-
-/** @param {ChildRow} row @returns {[import("../ui/icon.js").IconName, string]} */
-function describe({ children, bytes, ephemeral }) {
-  if (bytes === undefined) return ["lock", "protected"];
-  if (children) return ["parent", plural(children, "child", "children")];
-  return ephemeral ? ["ephemeral", "ephemeral"] : ["leaf", size(bytes)];
 }
 
 /** @param {ChildPage} page @param {ViewProps["query"]} query @param {Children} refresh */
@@ -125,7 +107,7 @@ function pager({ rows, before, matches }, query, refresh) {
       span(
         "row",
         refresh,
-        before > 0 && a({ href: link("tree", { ...query, after: "" }) }, "First"),
+        before > 0 && a({ href: link("tree", { ...query, after: "", around: "" }) }, "First"),
         end < matches && a({ href: link("tree", { ...query, after: rows.at(-1)?.name }) }, "Next"),
       ),
     )

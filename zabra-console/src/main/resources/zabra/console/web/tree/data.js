@@ -9,10 +9,11 @@ export const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromC
 /**
  * Null if the bytes are not UTF-8 text.
  * @param {Uint8Array} bytes
+ * @param {boolean} partial whether the bytes may end inside a character
  */
-export function asText(bytes) {
+export function asText(bytes, partial = false) {
   try {
-    const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
+    const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes, { stream: partial });
     return /(?![\r\n\t])\p{Cc}/u.test(text) ? null : text;
   } catch {
     return null;

@@ -1,8 +1,8 @@
 import { h } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { call } from "../api.js";
 import { link } from "../route.js";
-import { checkbox, Dialog } from "../ui/form.js";
+import { checkbox, Dialog, useCancelled } from "../ui/form.js";
 import { brief, plural, size } from "../ui/format.js";
 import { notice } from "../ui/parts.js";
 import { p } from "../ui/tags.js";
@@ -16,13 +16,7 @@ export function DeleteDialog({ znode: { path, stat, descendants }, close, done }
   const [below, setBelow] = useState(descendants);
   const [deleted, setDeleted] = useState(0);
   const [sure, setSure] = useState(false);
-  const cancelled = useRef(false);
-  useLayoutEffect(
-    () => () => {
-      cancelled.current = true;
-    },
-    [],
-  );
+  const cancelled = useCancelled();
   async function deleteAll() {
     for (let expected = below; expected > 0 && !cancelled.current; ) {
       const step = await call("delete-below", { path, mzxid: stat.mzxid, expected });

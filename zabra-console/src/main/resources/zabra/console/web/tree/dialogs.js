@@ -34,7 +34,7 @@ export function CreateDialog({ znode, user, close, done }) {
       sequential: Boolean(values.sequential),
       acl: acls[values.acl],
     });
-    location.assign(link("tree", { path, in: znode.path }));
+    location.assign(link("tree", { path }));
     done();
   }
   return h(

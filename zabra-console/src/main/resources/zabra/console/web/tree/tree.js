@@ -1,4 +1,5 @@
 // The view Tree. In its URL, `path` is the selected znode. The list shows its children, or those of `in`.
+// The list begins `after` a name, or shows the names `around` one.
 
 import { h } from "preact";
 import { useState } from "preact/hooks";
@@ -12,14 +13,16 @@ import { AclDialog } from "./acl.js";
 import { ChildList } from "./children.js";
 import { DeleteDialog } from "./delete.js";
 import { CreateDialog, EditDialog } from "./dialogs.js";
-import { isCut, ZnodeDetails } from "./znode.js";
+import { ExportDialog } from "./export.js";
+import { nameOf, parentPath } from "./paths.js";
+import { isCut } from "./value.js";
+import { ZnodeDetails } from "./znode.js";
 
 const CRUMBS_MAX = 8;
 
 /** @param {ViewProps} props */
 export function Tree({ server, user, query }) {
   const path = query.path ?? "/";
-  const listed = query.in ?? path;
   const result = useCall("get", { path }, 3000);
   const [shownDialog, open] = useDialog();
   const [changes, setChanges] = useState(0);
@@ -28,39 +31,44 @@ export function Tree({ server, user, query }) {
     setChanges((count) => count + 1);
   };
   const znode = result.value;
+  const endsHere = znode ? znode.stat.children === 0 : ["NOAUTH", "NONODE"].includes(result.error?.code ?? "");
+  const listed =
+    endsHere && !query.in && path !== "/" ? { ...query, in: parentPath(path), around: nameOf(path) } : query;
   return [
     staleNotice(result),
     div(
       "row spread toolbar",
       breadcrumbs(path),
-      server.write &&
-        znode &&
+      znode &&
         div(
           "row",
-          button(
-            {
-              disabled: Boolean(znode.stat.owner),
-              onClick: () => open((close) => h(CreateDialog, { znode, user, close, done })),
-            },
-            "New child",
-          ),
-          button(
-            { disabled: isCut(znode), onClick: () => open((close) => h(EditDialog, { znode, close, done })) },
-            "Edit",
-          ),
-          button({ onClick: () => open((close) => h(AclDialog, { znode, close, done })) }, "Edit ACL"),
-          button(
-            {
-              disabled: path === "/" || path === "/zookeeper",
-              onClick: () => open((close) => h(DeleteDialog, { znode, close, done })),
-            },
-            "Delete",
-          ),
+          button({ onClick: () => open((close) => h(ExportDialog, { znode, close })) }, "Export"),
+          server.write && [
+            button(
+              {
+                disabled: Boolean(znode.stat.owner),
+                onClick: () => open((close) => h(CreateDialog, { znode, user, close, done })),
+              },
+              "New child",
+            ),
+            button(
+              { disabled: isCut(znode), onClick: () => open((close) => h(EditDialog, { znode, close, done })) },
+              "Edit",
+            ),
+            button({ onClick: () => open((close) => h(AclDialog, { znode, close, done })) }, "Edit ACL"),
+            button(
+              {
+                disabled: path === "/" || path === "/zookeeper",
+                onClick: () => open((close) => h(DeleteDialog, { znode, close, done })),
+              },
+              "Delete",
+            ),
+          ],
         ),
     ),
     div(
       "browser",
-      h(ChildList, { parent: listed, query, changes }),
+      h(ChildList, { parent: listed.in ?? path, query: listed, changes }),
       div(
         "stack",
         loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),

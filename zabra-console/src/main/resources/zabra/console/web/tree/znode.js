@@ -1,29 +1,18 @@
 import { h } from "preact";
-import { useMemo } from "preact/hooks";
 import { useCall } from "../api.js";
 import { clientCell } from "../load/cells.js";
 import { link } from "../route.js";
-import { dateTime, moment, plural, size, visible, whole } from "../ui/format.js";
-import { badge, card, choices, dataTable, facts, loaded, reportNotices } from "../ui/parts.js";
-import { a, p, pre, span } from "../ui/tags.js";
+import { dateTime, moment, plural, visible, whole } from "../ui/format.js";
+import { badge, card, dataTable, facts, loaded, reportNotices } from "../ui/parts.js";
+import { a, span } from "../ui/tags.js";
 import { PERMISSIONS } from "./acl.js";
-import { asText, fromBase64, hexDump, isJson, jsonTokens } from "./data.js";
-import { Download } from "./download.js";
-
-/** Longer JSON has no colours, because an element for each token would block the tab. */
-const COLOURED_CHARACTERS_MAX = 20_000;
-
-/**
- * Whether the server has sent only the first part of the data.
- * @param {Znode} znode
- */
-export const isCut = (znode) => atob(znode.data ?? "").length < znode.stat.bytes;
+import { DataCard } from "./value.js";
 
 /** @param {{znode: Znode, query: ViewProps["query"]}} props */
 export function ZnodeDetails({ znode, query }) {
   const { stat } = znode;
   return [
-    useMemo(() => dataCard(znode, query), [znode.data, stat.bytes, stat.mzxid, link("tree", query)]),
+    h(DataCard, { znode, query }),
     card(
       "Stat",
       stat.owner && badge("warn", "Ephemeral"),
@@ -57,40 +46,6 @@ export function ZnodeDetails({ znode, query }) {
     ),
     h(Watchers, { path: znode.path }),
   ];
-}
-
-/** @param {Znode} znode @param {ViewProps["query"]} query */
-function dataCard(znode, query) {
-  const bytes = fromBase64(znode.data);
-  if (bytes.length === 0) return card("Data", znode.data === null ? "The data is null." : "The data is empty.");
-  const text = new TextDecoder().decode(bytes);
-  const formats = { text: "Text", ...(isJson(text) && { json: "JSON" }), hex: "Hex" };
-  const readable = formats.json ? "json" : "text";
-  const format = Object.keys(formats).find((each) => each === query.as) ?? (asText(bytes) === null ? "hex" : readable);
-  return card(
-    "Data",
-    [
-      size(znode.stat.bytes),
-      choices("Format", formats, format, (as) => link("tree", { ...query, as })),
-      h(Download, { znode }),
-    ],
-    pre(
-      { class: `data ${format}`, tabIndex: 0 },
-      format === "text" && visible(text.replaceAll("\r\n", "\n")),
-      format === "hex" && hexDump(bytes),
-      format === "json" && indented(text),
-    ),
-    isCut(znode) &&
-      p("note", `These are the first ${size(bytes.length)}. Download all data, or change it with the shell.`),
-  );
-}
-
-/** @param {string} json */
-function indented(json) {
-  const tokens = jsonTokens(json);
-  return json.length > COLOURED_CHARACTERS_MAX
-    ? visible(tokens.map(([token]) => token).join(""))
-    : tokens.map(([token, kind]) => (kind ? span(kind, visible(token)) : token));
 }
 
 /** @param {{path: string}} props */

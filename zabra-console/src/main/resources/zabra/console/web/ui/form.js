@@ -69,6 +69,18 @@ export function useDialog() {
   return [shown.content, (build) => setShown({ content: build(() => setShown({})) })];
 }
 
+/** Becomes true when the dialog closes, so that its work in several steps can stop. */
+export function useCancelled() {
+  const cancelled = useRef(false);
+  useLayoutEffect(
+    () => () => {
+      cancelled.current = true;
+    },
+    [],
+  );
+  return cancelled;
+}
+
 /** @param {string} name @param {Children} control */
 export const field = (name, control) => label("field", span("", name), control);
 

@@ -10,7 +10,6 @@ const PATHS = {
   leaf: "M6 3.5h8l4.5 4.5v12.5H6zM13.5 4v4.5H18",
   ephemeral: "M12 3.5a8.5 8.5 0 1 0 .01 0zM12 7.5V12l3 2",
   lock: "M5.5 11h13v9h-13zM8 11V8a4 4 0 0 1 8 0v3",
-  up: "M9 5L4 10l5 5M4 10h11a4 4 0 0 1 4 4v5",
 };
 
 /** @typedef {keyof typeof PATHS} IconName */
