@@ -11,7 +11,9 @@ const REFRESHED_MAX = 10_000;
  */
 export function useChildPage(request, changes) {
   const result = useCall("children", request, 0);
-  const live = !request.filter && (result.value?.matches ?? 0) <= REFRESHED_MAX;
+  // Each refused call would appear among the refusals of the access rules.
+  const refused = result.error?.code === "NOAUTH";
+  const live = !request.filter && !refused && (result.value?.matches ?? 0) <= REFRESHED_MAX;
   useEffect(() => {
     if (changes) result.reload();
   }, [changes]);
