@@ -11,7 +11,7 @@ final class OperationsReferenceTest {
 
     @Test
     void theManualListsEveryOperation() throws IOException {
-        new ReferencePage("load.md")
+        new ReferencePage("administration.md")
                 .expectSection(
                         "operations",
                         ReferencePage.table(

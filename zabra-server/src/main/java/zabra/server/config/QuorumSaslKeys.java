@@ -19,7 +19,7 @@ final class QuorumSaslKeys {
                     .with(PROTECTS)
                     .means(
                             "servers can authenticate to each other, see"
-                                    + " [security.md](security.md#servers-prove-who-they-are)");
+                                    + " [security.md](logins.md#servers-prove-who-they-are)");
     static final Applied<Boolean> PROVES =
             KEYS.plain("quorum.auth.learnerRequireSasl", trueOrFalse(), false)
                     .with(PROTECTS)

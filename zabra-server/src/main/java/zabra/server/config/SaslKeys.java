@@ -26,7 +26,7 @@ final class SaslKeys {
                     .with(PROTECTS)
                     .means(
                             "JAAS file. Its section `Server` defines how clients log in by SASL,"
-                                    + " see [security.md](security.md#users-with-passwords)");
+                                    + " see [security.md](logins.md#users-with-passwords)");
     static final Applied<String> SECTION =
             KEYS.prefixed("sasl.serverconfig", text(), "Server").means("name of that section");
     static final Applied<Boolean> REQUIRED =

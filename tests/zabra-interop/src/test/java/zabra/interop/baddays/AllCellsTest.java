@@ -41,7 +41,7 @@ final class AllCellsTest {
 
         System.out.println(Table.of(results));
         if (Boolean.parseBoolean(option("page", "false"))) {
-            Table.write(Supplies.PROJECT.resolve("docs/bad-days.md"), results);
+            Table.write(Supplies.PROJECT.resolve("docs/internals/bad-days.md"), results);
         }
         assertThat(
                         cells.stream()

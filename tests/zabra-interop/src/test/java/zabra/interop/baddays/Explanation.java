@@ -16,14 +16,14 @@ record Explanation(String cells, String losses, String reason) {
                     new Explanation(
                             "cut/.*short",
                             "harmed reads",
-                            "Without a quorum, Zabra [stops answering](failover.md#locks) before a"
-                                    + " session can expire. ZooKeeper answers with old data until"
+                            "Without a quorum, Zabra [stops answering](../failover.md#locks) before"
+                                    + " a session can expire. ZooKeeper answers with old data until"
                                     + " `syncLimit`."),
                     new Explanation(
                             "migration/observer/.*short",
                             "(harmed|other) (reads|sessions)",
                             "A reader knows only its own server, so it waits for each restart. Here"
-                                + " Zabra has no [AOT cache](operations.md#start-and-stop), and on"
+                                + " Zabra has no [AOT cache](../machine.md#the-aot-cache), and on"
                                 + " busy cores it then starts more slowly than ZooKeeper. That can"
                                 + " outlast a session of 6 s."));
 

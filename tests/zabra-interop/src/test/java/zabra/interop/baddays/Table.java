@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the results as the table of {@code docs/bad-days.md}. */
+/** Writes the results as the table of {@code docs/internals/bad-days.md}. */
 final class Table {
     private static final String BEGIN = "<!-- table: written by bench/bad-days -->\n";
     private static final String END = "<!-- end of table -->\n";
