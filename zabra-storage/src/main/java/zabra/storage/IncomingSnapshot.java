@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
+import java.nio.file.FileAlreadyExistsException;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.zip.Adler32;
 import zabra.protocol.snapshot.StateImage;
 
@@ -24,8 +28,14 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
     private static final int BUFFER_BYTES = 128 << 10;
     private static final int BUFFERS_MAX = 8;
 
-    /** The leader keeps an image of its tree while the receiving thread waits for a buffer. */
-    private static final int BUFFER_TIMEOUT_MILLIS = 500;
+    /**
+     * How long the receiving thread may wait for the disk in all. The leader queues its proposals
+     * behind the state, so a slow transfer makes the writers of the whole ensemble wait.
+     */
+    private static final int WAIT_MILLIS_MAX = 250;
+
+    /** Each buffer allows this much more: two milliseconds for a MiB. */
+    private static final double WAIT_MILLIS_PER_BUFFER = 0.25;
 
     private interface DiskTask {
         void run() throws IOException;
@@ -36,6 +46,7 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
     private final Disk disk;
     private final String name;
     private final Executor writer;
+    private final Consumer<String> log;
 
     /** Weak, because the server may drop the tree without an installation. */
     private final WeakReference<Object> tree;
@@ -44,14 +55,17 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
     private CompletableFuture<?> lastTask = CompletableFuture.completedFuture(true);
     private byte[] buffer = new byte[BUFFER_BYTES];
     private int used;
-    private boolean discarded;
+    private double waitMillisLeft = WAIT_MILLIS_MAX;
+    private volatile boolean discarded;
+    private volatile boolean failed;
 
     // Only the tasks use these fields.
     private final Adler32 adler = new Adler32();
     private DiskFile file;
     private OutputStream out = OutputStream.nullOutputStream();
 
-    IncomingSnapshot(Disk disk, String name, Object tree, Executor writer) {
+    IncomingSnapshot(Disk disk, String name, Object tree, Executor writer, Consumer<String> log) {
+        this.log = log;
         this.disk = disk;
         this.name = name;
         this.tree = new WeakReference<>(tree);
@@ -61,7 +75,9 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
 
     private void open() throws IOException {
         file = disk.open(name);
-        file.truncate(0);
+        if (file.size() > 0) {
+            throw new FileAlreadyExistsException(disk.describe(name));
+        }
         out = DiskFileStreams.output(file);
         StateOutput header = new StateOutput(out, adler);
         SnapshotWriter.putHeader(header);
@@ -103,15 +119,30 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
             return;
         }
         Write oldest = writes.remove();
+        waitMillisLeft += WAIT_MILLIS_PER_BUFFER;
+        while (!isDoneInAMillisecond(oldest.done)) {
+            if (--waitMillisLeft <= 0) {
+                report("the disk is slower than the leader");
+                discard();
+                return;
+            }
+        }
+        buffer = oldest.buffer;
+    }
+
+    private static boolean isDoneInAMillisecond(CompletableFuture<?> task) {
         try {
-            oldest.done.get(BUFFER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            buffer = oldest.buffer;
-        } catch (ExecutionException | TimeoutException e) {
-            discard();
+            task.get(1, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            discard();
+        } catch (ExecutionException | TimeoutException e) {
+            // The next call of append reports a failure.
         }
+        return task.isDone();
+    }
+
+    private void report(String reason) {
+        log.accept("The server writes the snapshot only after it has arrived: " + reason);
     }
 
     /**
@@ -129,7 +160,8 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
                     whole.sync();
                 }
             });
-            if (awaitTasks() && disk.exists(name)) {
+            awaitTasks();
+            if (!failed && disk.exists(name)) {
                 return true;
             }
         }
@@ -139,8 +171,19 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
         return false;
     }
 
-    private boolean awaitTasks() {
-        return lastTask.handle((_, failure) -> failure == null).join();
+    /** Throws what a task has thrown because of a bug. */
+    private void awaitTasks() {
+        try {
+            lastTask.join();
+        } catch (CompletionException e) {
+            switch (e.getCause()) {
+                // The server stops.
+                case RejectedExecutionException _ -> failed = true;
+                case Error cause -> throw cause;
+                case RuntimeException cause -> throw cause;
+                default -> throw e;
+            }
+        }
     }
 
     /** Deletes the file soon. If that fails, the next start deletes it. */
@@ -149,25 +192,37 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
             return;
         }
         discarded = true;
-        lastTask = lastTask.handle((_, _) -> true);
-        enqueue(() -> {
-            try (DiskFile _ = file) {
-                disk.delete(name);
+        append(() -> {
+            try (DiskFile opened = file) {
+                if (opened != null) {
+                    disk.delete(name);
+                }
             }
         });
     }
 
-    /** The task runs after the earlier tasks, unless one of them has failed. */
+    /** The task runs after the earlier tasks, if the file is still of use then. */
     private void enqueue(DiskTask task) {
-        lastTask =
-                lastTask.thenRunAsync(
-                        () -> {
-                            try {
-                                task.run();
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                        },
-                        writer);
+        append(() -> {
+            if (!failed && !discarded) {
+                task.run();
+            }
+        });
+    }
+
+    private void append(DiskTask task) {
+        lastTask = lastTask.thenRunAsync(() -> run(task), writer);
+        if (lastTask.isCompletedExceptionally()) {
+            awaitTasks();
+        }
+    }
+
+    private void run(DiskTask task) {
+        try {
+            task.run();
+        } catch (IOException | UncheckedIOException e) {
+            failed = true;
+            report(e.toString());
+        }
     }
 }

@@ -280,6 +280,7 @@ public final class Snapshots {
      *
      * @param tree what the loader fills. Only the installation of this very object uses the file
      * @param writer runs the work on the disk
+     * @param log gets the reason if the file is given up
      */
     public long receive(
             long zxid,
@@ -287,7 +288,8 @@ public final class Snapshots {
             Object tree,
             StateVisitor loader,
             int znodeBytesMax,
-            Executor writer)
+            Executor writer,
+            Consumer<String> log)
             throws IOException {
         if (compression != Compression.NONE) {
             // The leader would have to keep its image while this server compresses.
@@ -295,7 +297,7 @@ public final class Snapshots {
         }
         discardReceived();
         String name = StorageNames.incoming(zxid, transfers.incrementAndGet());
-        IncomingSnapshot unused = new IncomingSnapshot(snapshots, name, tree, writer);
+        IncomingSnapshot unused = new IncomingSnapshot(snapshots, name, tree, writer, log);
         try {
             long length = SnapshotStream.read(in, loader, znodeBytesMax, unused);
             unused = incoming.getAndSet(unused);

@@ -13,8 +13,12 @@ import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +30,7 @@ class IncomingSnapshotTest {
     private static final StateImage SMALL = Histories.state(7, 7, 99);
     private static final StateImage LARGE = Histories.state(7, 300, 20_000);
 
+    private final Queue<String> log = new ConcurrentLinkedQueue<>();
     private SimulatedDisk disk = new SimulatedDisk();
     private Snapshots files = new Snapshots(disk, disk, Snapshots.Compression.NONE);
 
@@ -48,7 +53,7 @@ class IncomingSnapshotTest {
                         return super.read(target, offset, Math.min(length, bytesPerRead));
                     }
                 };
-        assertThat(files.receive(7, in, state, new EmptyVisitor(), 1 << 20, writer))
+        assertThat(files.receive(7, in, state, new EmptyVisitor(), 1 << 20, writer, log::add))
                 .isEqualTo(sent.size());
     }
 
@@ -159,5 +164,27 @@ class IncomingSnapshotTest {
             outcomes.add(installed);
         }
         assertThat(outcomes).hasSize(2);
+    }
+
+    @Test
+    void aSlowDiskDoesNotSetThePaceOfTheTransfer() throws IOException {
+        receive(LARGE, 0, 50_000, CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS));
+        assertThat(log).singleElement().asString().contains("the disk is slower");
+        install(LARGE);
+        assertOnlyFileHas(LARGE, true);
+    }
+
+    @Test
+    void aStoppedWriterLeavesTheDiskAlone() throws IOException {
+        receive(
+                LARGE,
+                0,
+                50_000,
+                _ -> {
+                    throw new RejectedExecutionException();
+                });
+        assertThat(disk.operations()).isZero();
+        install(LARGE);
+        assertOnlyFileHas(LARGE, true);
     }
 }

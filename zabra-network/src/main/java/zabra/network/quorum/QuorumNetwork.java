@@ -39,6 +39,7 @@ public final class QuorumNetwork {
     private final QuorumTls tls;
     private final QuorumSasl sasl;
     private final QuorumLoop loop;
+    private final Transfers transfers;
     private final Resolver resolver;
     private final ServerConnections connections;
     private final ServerPort electionPort;
@@ -77,6 +78,7 @@ public final class QuorumNetwork {
         this.sasl = sasl;
         this.loop = new QuorumLoop(fatal);
         this.resolver = new Resolver(loop, names);
+        this.transfers = new Transfers(storage, loop, fatal);
         this.connections =
                 new ServerConnections(
                         sid,
@@ -87,7 +89,7 @@ public final class QuorumNetwork {
                                 dialer(ServerPort.Kind.ELECTION, tls, sasl),
                                 dialer(ServerPort.Kind.QUORUM, tls, sasl),
                                 new BufferEncoder(),
-                                new Transfers(storage, loop, fatal),
+                                transfers,
                                 storage,
                                 new Log()));
         this.electionPort = port(ServerPort.Kind.ELECTION, tls, sasl, connections::acceptElection);
@@ -229,6 +231,7 @@ public final class QuorumNetwork {
         loop.execute(connections::stop);
         resolver.stop();
         loop.stop();
+        transfers.stop();
     }
 
     private static final class Log implements ConnectionLog {

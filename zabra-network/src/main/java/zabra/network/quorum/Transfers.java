@@ -7,7 +7,7 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,6 +35,7 @@ final class Transfers implements SyncThreads {
     private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
     private static final int PIECE_BYTES = 64 << 10;
     private static final int PIECES_IN_FLIGHT_MAX = 16;
+    private static final int STOP_SECONDS_MAX = 2;
 
     /** How seldom progress is told: a fraction of the shortest tick. */
     private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -44,7 +45,7 @@ final class Transfers implements SyncThreads {
     private final FatalErrors fatal;
 
     /** Writes received states to the disk. Its thread ends when it is idle. */
-    private final Executor writer =
+    private final ExecutorService writer =
             new ThreadPoolExecutor(
                     0,
                     1,
@@ -57,6 +58,18 @@ final class Transfers implements SyncThreads {
         this.storage = storage;
         this.loop = loop;
         this.fatal = fatal;
+    }
+
+    /** Ends the writing of a received state. It waits only some seconds for a disk that hangs. */
+    void stop() {
+        writer.shutdown();
+        try {
+            if (!writer.awaitTermination(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
+                LOG.warn("The disk has not finished a write to the temporary file of a snapshot");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** What goes wrong in the task is our own fault, and the end of the process. */

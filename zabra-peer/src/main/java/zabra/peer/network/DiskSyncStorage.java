@@ -100,7 +100,8 @@ public final class DiskSyncStorage implements SyncStorage {
     @Override
     public ReceivedState readState(long zxid, InputStream in, Executor writer) throws IOException {
         DataTree tree = trees.get();
-        long length = files.receive(zxid, in, tree, tree.load(zxid), znodeBytesMax, writer);
+        long length =
+                files.receive(zxid, in, tree, tree.load(zxid), znodeBytesMax, writer, LOG::info);
         return new ReceivedState(tree, length);
     }
 
