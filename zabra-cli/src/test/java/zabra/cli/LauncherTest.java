@@ -242,6 +242,12 @@ final class LauncherTest {
 
         Files.writeString(agent, "another/Agent.class");
         assertThat(server()).doesNotContain(cache, modules);
+        Path file = Files.writeString(home.resolveSibling("flags"), "-javaagent:" + agent);
+        for (String flag : List.of("@" + file, "-XX:VMOptionsFile=" + file, "'-javaagent:a.jar'")) {
+            environment.put("JDK_JAVA_OPTIONS", flag);
+            environment.remove("SERVER_JVMFLAGS");
+            assertThat(server()).as(flag).doesNotContain(cache, modules);
+        }
     }
 
     @Test
