@@ -133,12 +133,12 @@ def cold_table(lines: dict[str, Line]) -> str:
     return table(["", "unit", "Zabra", "ZooKeeper", "factor", "rounds"], 2, rows)
 
 
-def headlines(lines: dict[str, Line], facts: dict[str, Any]) -> str:
+def headlines(lines: dict[str, Line], facts: dict[str, Any], opponent: str = "ZooKeeper") -> str:
     rows = [compared(title, line) for title, line in headline_lines(lines)]
     runs = [value for _, line in headline_lines(lines) for values in line["values"].values() for value in values]
     days = " to ".join(sorted({facts["date"], facts.get("lastDate", facts["date"])}))
     return (
-        table(["", "unit", "Zabra", "ZooKeeper", "factor"], 2, rows)
+        table(["", "unit", "Zabra", opponent, "factor"], 2, rows)
         + f"\n\n{days}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
         + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs at best."
         + f" {sum(bool(run['void']) for run in runs)} of the {len(runs)} runs were [disturbed](../bench/README.md#method)."
@@ -202,3 +202,8 @@ def write(lines: dict[str, Line], facts: dict[str, Any]) -> None:
     replace_section(COMPARISON, "headlines", "bench/compare", headlines(lines, facts))
     replace_section(COMPARISON, "cold", "bench/compare", cold_table(lines))
     (DOCS / "benchmarks.svg").write_text(chart(lines))
+
+
+def write_tuned(lines: dict[str, Line], facts: dict[str, Any]) -> None:
+    if headline_lines(lines):
+        replace_section(COMPARISON, "tuned", "bench/compare", headlines(lines, facts, "tuned ZooKeeper"))

@@ -19,7 +19,12 @@ REFERENCE_MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 TUNED = [
     "-Dzookeeper.globalOutstandingLimit=100000",
     "-Dzookeeper.maxBatchSize=10000",
-    "-Dzookeeper.flushDelay=0",
+    "-Dzookeeper.nio.numWorkerThreads=0",
+    "-Dzookeeper.commitProcessor.numWorkerThreads=0",
+    "-Dzookeeper.commitProcessor.maxCommitBatchSize=1000",
+    "-Dzookeeper.snapCount=1000000",
+    "-Dzookeeper.maxResponseCacheSize=10000",
+    "-XX:+UseParallelGC",
 ]
 
 
@@ -217,7 +222,7 @@ class Lab:
         elif name.startswith("reference"):
             extra = list(extra)
             if name == "reference tuned":
-                flags += TUNED
+                flags += [*TUNED, f"-Xms{heap}m"]
                 extra.append("clientPortListenBacklog=4096")
             command = [self.java / "bin" / "java", f"-Xmx{heap}m", *flags]
             command += ["-cp", f"{BENCH}/target/reference/*", REFERENCE_MAIN]

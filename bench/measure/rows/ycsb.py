@@ -12,6 +12,7 @@ from ..machine import live_heap
 from ..servers import Ensemble, Server
 from ..stock_client import StockClient, clients
 from .crowds import record
+from .rates import THREE
 
 if TYPE_CHECKING:
     from . import Bench
@@ -21,7 +22,7 @@ MIXES = {"a": "50 % reads", "b": "95 % reads", "c": "only reads", "d": "95 % rea
 
 
 def ycsb(b: "Bench") -> None:
-    with b.ensembles("zabra", "reference", heap=2048, jvm=["-Dzookeeper.snapCount=1000000"]) as ensembles:
+    with b.ensembles(*THREE, heap=2048, jvm=["-Dzookeeper.snapCount=1000000"]) as ensembles:
         with clients(b.lab, ensembles) as users:
             mixes(b, users)
         failovers(b, ensembles)
