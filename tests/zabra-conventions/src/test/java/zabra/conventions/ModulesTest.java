@@ -129,6 +129,7 @@ final class ModulesTest {
                                     "software.amazon.awssdk",
                                     "com.exceptionfactory.jagged",
                                     "org.wildfly.security.x500",
+                                    "com.github.difflib",
                                     "javax.security.auth.x500",
                                     "javax.crypto.spec",
                                     "javax.net.ssl")),

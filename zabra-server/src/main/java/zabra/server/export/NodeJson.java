@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import zabra.json.JsonObject;
@@ -47,10 +48,21 @@ public final class NodeJson {
         if (data == null) {
             return;
         }
-        try {
-            json.put("data", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)));
-        } catch (CharacterCodingException e) {
+        Optional<String> text = asText(data);
+        if (text.isPresent()) {
+            json.put("data", text.get());
+        } else {
             json.put("base64", Base64.getEncoder().encodeToString(data));
+        }
+    }
+
+    /** Empty unless the data is valid UTF-8. */
+    public static Optional<String> asText(byte[] data) {
+        try {
+            return Optional.of(
+                    StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)).toString());
+        } catch (CharacterCodingException e) {
+            return Optional.empty();
         }
     }
 
@@ -59,7 +71,7 @@ public final class NodeJson {
         json.put("acl", acl.stream().map(NodeJson::entry));
     }
 
-    private static String entry(Acl acl) {
+    public static String entry(Acl acl) {
         return acl.id().scheme() + ":" + acl.id().id() + ":" + AclLetters.of(acl.perms());
     }
 

@@ -173,7 +173,7 @@ public final class TxnText {
         NodeJson.putAcl(json, acl);
     }
 
-    private static void data(JsonObject json, String path, Slice data) {
+    static void data(JsonObject json, String path, Slice data) {
         NodeJson.putData(json, data == null ? null : DumpedData.shown(path, data.toByteArray()));
     }
 }

@@ -1,2 +1,2 @@
-/** Prints transaction logs and snapshots, and repairs logs. */
+/** Prints transaction logs, snapshots and the values of znodes, and repairs logs. */
 package zabra.tools.files;

@@ -1,2 +1,2 @@
-/** Formats dates and permissions as ZooKeeper's tools do. */
+/** Reads and formats text: dates, sizes, permissions, tables and differences of lines. */
 package zabra.tools.text;
