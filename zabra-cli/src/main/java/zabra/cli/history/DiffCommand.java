@@ -1,11 +1,15 @@
 package zabra.cli.history;
 
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.terminal.Subcommand;
 import zabra.tools.history.Moment;
+import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedTree;
+import zabra.tools.history.Source;
 import zabra.tools.subtree.Difference;
 import zabra.tools.subtree.PastNodes;
 
@@ -15,15 +19,21 @@ import zabra.tools.subtree.PastNodes;
         description = {
             "Compares a subtree at two moments.",
             "",
-            "It shows which znodes were added (+), deleted (-) or changed (~)."
+            "It shows which znodes were added (+), deleted (-) or changed (~). With --saved-copy it"
+                    + " shows what that copy has and the tree lacks."
         },
-        footer = {"", "Example:", "  zabra diff /app --from zoo.cfg --since 14:05 --until 14:20"})
+        footer = {
+            "",
+            "Examples:",
+            "  zabra diff /app --from zoo.cfg --since 14:05 --until 14:20",
+            "  zabra diff /app/config --from zoo.cfg --since 10m --values",
+            "  zabra diff / --from zoo.cfg --saved-copy saved-1"
+        })
 public final class DiffCommand extends Subcommand {
     @Mixin private SubtreeArgument subtree;
 
     @Option(
             names = "--since",
-            required = true,
             paramLabel = "MOMENT",
             converter = MomentConverter.class,
             description = "The first moment: " + Moment.FORMS + ".")
@@ -37,22 +47,69 @@ public final class DiffCommand extends Subcommand {
             description = "The second moment (end).")
     private Moment until;
 
+    @Option(
+            names = "--saved-copy",
+            paramLabel = "COPY",
+            converter = PlaceConverter.class,
+            description =
+                    "Compare with this saved copy instead of a first moment. Give its path, or its"
+                            + " name in dataDir.")
+    private String copy;
+
+    @Mixin private ValuesOption values;
+
     @Mixin private SourceOptions source;
 
     @Override
     protected int run() throws IOException, InterruptedException {
+        if ((since == null) == (copy == null)) {
+            throw report.usage("Give either --since or --saved-copy");
+        }
         String path = subtree.path();
-        try (SourceOptions _ = source) {
-            PastNodes before = new PastNodes(source.treeAt(since, report), path);
-            PastNodes after = new PastNodes(source.treeAt(until, report), path);
+        try (SourceOptions _ = source;
+                Source files = source.open(report)) {
+            PastNodes before = new PastNodes(firstTree(files), path);
+            PastNodes after = new PastNodes(source.treeAt(files, until, report), path);
             if (before.isEmpty() && after.isEmpty()) {
                 throw new IOException(path + " exists at neither moment");
             }
+            AtomicLong count = new AtomicLong();
             Difference.find(
                     before.reporting("Compared", report::progress),
                     after,
-                    difference -> report.result(difference::json, difference::text));
+                    difference -> {
+                        if (copy == null || difference.isLoss()) {
+                            count.incrementAndGet();
+                            report.result(
+                                    difference::json,
+                                    values.isGiven()
+                                            ? difference::textWithValues
+                                            : difference::text);
+                        }
+                    });
+            if (copy != null) {
+                report.note(summary(path, count.get()));
+            }
             return 0;
         }
+    }
+
+    private PastTree<SortedTree> firstTree(Source files) throws IOException {
+        if (copy == null) {
+            return source.treeAt(files, since, report);
+        }
+        try (Source saved = SourceOptions.openSavedCopy(copy, files)) {
+            return source.treeAt(saved, Moment.END, SourceOptions.room(files), report);
+        }
+    }
+
+    private static String summary(String path, long count) {
+        return count == 0
+                ? "The tree has all that the saved copy has at or below "
+                        + path
+                        + ", not counting ephemerals."
+                : "Znodes of the saved copy that the tree lacks (-) or has with other values (~): "
+                        + count
+                        + ". Clients may have deleted or changed them since.";
     }
 }

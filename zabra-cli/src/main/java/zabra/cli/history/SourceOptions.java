@@ -67,6 +67,19 @@ public final class SourceOptions extends KeyOptions implements Closeable {
         return Source.open(place, log, scratch(), keys(), report::note);
     }
 
+    /**
+     * Opens a saved copy, whose path may be relative to the dataDir of the source. No saved copy is
+     * encrypted.
+     */
+    static Source openSavedCopy(String name, Source source) throws IOException {
+        Path copy =
+                source.directory()
+                        .filter(_ -> !Files.exists(Path.of(name)))
+                        .map(files -> files.resolveSibling(name))
+                        .orElse(Path.of(name));
+        return Source.open(copy.toString(), null, room(source).directory());
+    }
+
     /** Builds the tree, and says which transaction the moment means. */
     PastTree<SortedTree> treeAt(Moment moment, Report report) throws IOException {
         try (Source source = open(report)) {
@@ -76,11 +89,15 @@ public final class SourceOptions extends KeyOptions implements Closeable {
 
     /** The same from a source that the caller has opened. */
     PastTree<SortedTree> treeAt(Source source, Moment moment, Report report) throws IOException {
+        return treeAt(source, moment, room(source), report);
+    }
+
+    /** The same with another place for temporary files. */
+    PastTree<SortedTree> treeAt(Source source, Moment moment, Scratch room, Report report)
+            throws IOException {
         PastTree<SortedTree> past =
                 source.sortedTreeAt(
-                        moment,
-                        new Replay(unverified, report::progress, report::warn),
-                        room(source));
+                        moment, new Replay(unverified, report::progress, report::warn), room);
         trees.add(past.tree());
         report.note("Using " + meaning(moment) + past + ".");
         return past;
@@ -97,7 +114,7 @@ public final class SourceOptions extends KeyOptions implements Closeable {
     }
 
     /** In a container, the dataDir may be the only place to write. */
-    static Scratch room(Source source) {
+    public static Scratch room(Source source) {
         return Scratch.in(
                 source.directory().filter(_ -> !Files.isWritable(scratch())).orElse(scratch()));
     }

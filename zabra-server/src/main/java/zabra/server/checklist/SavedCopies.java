@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
@@ -22,15 +23,17 @@ final class SavedCopies {
         for (Path directory : List.of(dirs.data(), dirs.snapshotFiles())) {
             for (ReplacedData.Copy copy :
                     ReplacedData.copies(FileSystemDisk.forReading(directory))) {
+                String name = dirs.data().relativize(directory.resolve(copy.name())).toString();
                 found.add(
                         Finding.warning(
                                 ID,
                                 "The saved copy "
-                                        + dirs.data().relativize(directory.resolve(copy.name()))
+                                        + name
                                         + " in dataDir may hold writes that the ensemble has"
                                         + " dropped.",
-                                "Delete it if no data is missing. Otherwise restore it:"
-                                        + " docs/operations.md#saved-copies"));
+                                "Delete it if you need none of these writes"
+                                        + " (docs/operations.md#saved-copies). "
+                                        + comparison(name)));
             }
         }
         List<String> replaced = savedByCommands(dirs.data());
@@ -41,19 +44,28 @@ final class SavedCopies {
                             "Writes that a restore or a rescue has dropped may be in dataDir, in "
                                     + String.join(", ", replaced)
                                     + ".",
-                            "Delete a saved copy when you will not go back to it:"
-                                    + " docs/recovery.md#go-back"));
+                            "Delete a saved copy when you will not go back to it"
+                                    + " (docs/recovery.md#go-back). "
+                                    + comparison(replaced.getLast())));
         }
         return found.isEmpty()
                 ? List.of(Finding.ok(ID, "No saved copy holds dropped writes."))
                 : found;
     }
 
+    private static String comparison(String copy) {
+        return "To see what the tree lacks, run this on that server: zabra diff / --from zoo.cfg"
+                + " --saved-copy "
+                + copy;
+    }
+
     private static List<String> savedByCommands(Path dataDir) throws IOException {
         try (Stream<Path> files = Files.list(dataDir)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.matches(DataDirs.SAVED_COPY))
-                    .sorted()
+                    .sorted(
+                            Comparator.comparingInt(String::length)
+                                    .thenComparing(Comparator.naturalOrder()))
                     .toList();
         }
     }

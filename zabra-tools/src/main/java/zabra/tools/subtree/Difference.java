@@ -9,6 +9,7 @@ import zabra.json.JsonObject;
 import zabra.protocol.Printable;
 import zabra.server.export.Node;
 import zabra.server.export.NodeJson;
+import zabra.tools.files.ZnodeValue;
 
 /** A znode that differs between two moments. One side is null if it did not exist. */
 public record Difference(Node before, Node after) {
@@ -36,10 +37,14 @@ public record Difference(Node before, Node after) {
         if (!before.hasAclOf(after)) {
             details.add("ACL");
         }
-        if (before.kind() != after.kind() || before.ttlMillis() != after.ttlMillis()) {
+        if (hasOtherKind()) {
             details.add("kind");
         }
         return details;
+    }
+
+    private boolean hasOtherKind() {
+        return before.kind() != after.kind() || before.ttlMillis() != after.ttlMillis();
     }
 
     private static String shown(Node node) {
@@ -61,9 +66,36 @@ public record Difference(Node before, Node after) {
                 : Printable.line("~ " + after.path() + ": " + String.join(", ", details()));
     }
 
+    /** The path, and below it the old and the new lines of the data and the ACL. */
+    public String textWithValues() {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                before == null || after == null
+                        ? text()
+                        : "~ " + path() + (hasOtherKind() ? ": kind" : ""));
+        lines.addAll(ZnodeValue.difference(path(), valueOf(before), valueOf(after)));
+        return String.join("\n", lines);
+    }
+
+    /**
+     * Whether the first tree has a znode or a value that the second lacks. Ephemerals do not count.
+     */
+    public boolean isLoss() {
+        return before != null && !before.isEphemeral();
+    }
+
+    /** Null for null. */
+    static ZnodeValue valueOf(Node node) {
+        return node == null ? null : new ZnodeValue(node.data(), node.acl());
+    }
+
+    private String path() {
+        return (before == null ? after : before).path();
+    }
+
     public JsonObject json() {
         return new JsonObject()
-                .put("path", (before == null ? after : before).path())
+                .put("path", path())
                 .put("before", before == null ? null : NodeJson.write(before))
                 .put("after", after == null ? null : NodeJson.write(after));
     }
