@@ -40,6 +40,7 @@ import zabra.tools.history.FileKind;
             "  zabra log /var/lib/zookeeper/version-2/log.1",
             "  zabra log zoo.cfg --path /app --kind delete --since 1h",
             "  zabra log zoo.cfg --path /app --summary",
+            "  zabra log zoo.cfg --history /app/config",
             "  zabra log zoo.cfg --follow --json",
             "  zabra log --recover log.1      writes log.1.fixed",
             "  zabra log --chop --zxid 0x2a log.1    writes log.1.chopped42"

@@ -16,6 +16,7 @@ import zabra.cli.history.SessionIdConverter;
 import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Report;
+import zabra.protocol.Paths;
 import zabra.server.audit.SessionRecord;
 import zabra.tools.data.Ticker;
 import zabra.tools.history.Change;
@@ -23,7 +24,9 @@ import zabra.tools.history.Clients;
 import zabra.tools.history.LogFilter;
 import zabra.tools.history.LogSearch;
 import zabra.tools.history.Moment;
+import zabra.tools.history.Replay;
 import zabra.tools.history.Source;
+import zabra.tools.history.ValueTrail;
 
 /** The options of {@code zabra log} that search a whole history. */
 final class SearchOptions {
@@ -37,6 +40,14 @@ final class SearchOptions {
             converter = PathConverter.class,
             description = "Only changes of this znode and below it. May be repeated.")
     private List<String> paths = new ArrayList<>();
+
+    @Option(
+            names = "--history",
+            paramLabel = "PATH",
+            converter = PathConverter.class,
+            description =
+                    "Only changes of this one znode, each with the old and the new data or ACL.")
+    private String znode;
 
     @Option(
             names = "--since",
@@ -87,6 +98,7 @@ final class SearchOptions {
 
     boolean isUsed() {
         return !paths.isEmpty()
+                || znode != null
                 || since != null
                 || until != null
                 || !sessions.isEmpty()
@@ -107,10 +119,13 @@ final class SearchOptions {
         if (follow && summary) {
             throw report.usage("Give either --follow or --summary");
         }
+        if (znode != null && (summary || !paths.isEmpty())) {
+            throw report.usage("--history shows one znode. Leave out --path and --summary");
+        }
         Moment start = follow ? Moment.END : LogFilter.BEGINNING;
         LogFilter filter =
                 new LogFilter(
-                        paths,
+                        this::selects,
                         since == null ? start : since,
                         until == null ? Moment.END : until,
                         sessions,
@@ -130,12 +145,17 @@ final class SearchOptions {
             Clients clients = new Clients(source, e -> report.warn(Failure.text(e)));
             RunSummary runs = new RunSummary(summary, clients, report);
             LogSearch search =
-                    new LogSearch(
-                            source,
-                            filter,
-                            summary ? runs : runs.andThen(change -> print(change, clients, report)),
-                            report::warn,
-                            report::progress);
+                    znode != null
+                            ? history(source, filter, clients, report)
+                            : new LogSearch(
+                                    source,
+                                    filter,
+                                    summary
+                                            ? runs
+                                            : runs.andThen(
+                                                    change -> print(change, clients, report)),
+                                    report::warn,
+                                    report::progress);
             boolean whole = search.search();
             if (follow) {
                 report.note("Following the log. Stop with Ctrl-C.");
@@ -149,6 +169,27 @@ final class SearchOptions {
             report.note(search.summary());
             return whole ? 0 : 1;
         }
+    }
+
+    private boolean selects(String path) {
+        return znode != null
+                ? path.equals(znode)
+                : paths.isEmpty() || paths.stream().anyMatch(top -> Paths.isIn(path, top));
+    }
+
+    private LogSearch history(Source source, LogFilter filter, Clients clients, Report report) {
+        ValueTrail trail =
+                new ValueTrail(
+                        source,
+                        znode,
+                        new Replay(false, report::progress, report::warn),
+                        SourceOptions.room(source));
+        return trail.search(
+                filter,
+                values -> {
+                    List<SessionRecord> known = clients.of(values.change().txn().sessionId());
+                    report.result(() -> values.json(known), () -> values.text(known));
+                });
     }
 
     private static void print(Change change, Clients clients, Report report) {

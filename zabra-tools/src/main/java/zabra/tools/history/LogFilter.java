@@ -1,18 +1,17 @@
 package zabra.tools.history;
 
-import java.util.List;
 import java.util.Set;
-import zabra.protocol.Paths;
+import java.util.function.Predicate;
 
 /**
- * Selects changes. All conditions must hold. An empty list or set selects everything.
+ * Selects changes. All conditions must hold. An empty set selects everything.
  *
- * @param paths subtrees
+ * @param paths also gets the empty path of a change that concerns no znode
  * @param since the first moment, inclusive
  * @param until the last moment, inclusive
  */
 public record LogFilter(
-        List<String> paths,
+        Predicate<String> paths,
         Moment since,
         Moment until,
         Set<Long> sessions,
@@ -23,7 +22,6 @@ public record LogFilter(
     boolean matches(Change change) {
         return (kinds.isEmpty() || kinds.contains(change.kind()))
                 && (sessions.isEmpty() || sessions.contains(change.txn().sessionId()))
-                && (paths.isEmpty()
-                        || paths.stream().anyMatch(path -> Paths.isIn(change.path(), path)));
+                && paths.test(change.path());
     }
 }

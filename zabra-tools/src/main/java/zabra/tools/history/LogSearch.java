@@ -16,6 +16,7 @@ public final class LogSearch {
     private final Consumer<Change> found;
     private final Consumer<String> warnings;
     private final Consumer<String> progress;
+    private Consumer<Change> skipped = _ -> {};
     private LoggedTxn first;
     private LoggedTxn last;
     private LogCursor.Bookmark bookmark;
@@ -38,6 +39,14 @@ public final class LogSearch {
         this.progress = progress;
     }
 
+    /**
+     * Also passes on the changes that it reads and does not select, in their order among the
+     * others.
+     */
+    void onSkipped(Consumer<Change> skipped) {
+        this.skipped = skipped;
+    }
+
     /** Searches what the files have now. Returns false if damage has hidden a part of it. */
     public boolean search() throws IOException {
         return new LogWalk(this::visit, warnings, progress)
@@ -52,6 +61,7 @@ public final class LogSearch {
         }
         reached = txn.zxid();
         if (first == null && !following && filter.since().isAfter(txn)) {
+            Change.of(txn).forEach(skipped);
             return true;
         }
         first = first == null ? txn : first;
@@ -66,6 +76,8 @@ public final class LogSearch {
             if (filter.matches(change)) {
                 matches++;
                 found.accept(change);
+            } else {
+                skipped.accept(change);
             }
         }
         return true;

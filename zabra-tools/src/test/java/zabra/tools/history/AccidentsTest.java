@@ -435,7 +435,7 @@ final class AccidentsTest {
                 new ChangeRuns(run -> found.add(run.kind() + " " + run.count() + " " + run.path()));
         new LogSearch(
                         source(),
-                        new LogFilter(List.of(), since, Moment.END, Set.of(), Set.of()),
+                        new LogFilter(_ -> true, since, Moment.END, Set.of(), Set.of()),
                         runs,
                         warnings::add,
                         _ -> {})

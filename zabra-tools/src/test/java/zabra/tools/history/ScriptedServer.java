@@ -63,15 +63,22 @@ public final class ScriptedServer {
         log(zxid, zxid, tree, Slice.of(data));
     }
 
+    /** Applies any transaction, and writes it into a new log file. */
+    void apply(long zxid, Txn txn) throws IOException {
+        try (TxnLog log = newLog()) {
+            append(log, zxid, tree, txn);
+        }
+    }
+
     /** Logs transactions that are never applied. Their digests are wrong. */
     public void propose(long first, long last) throws IOException {
         log(first, last, new DataTree(PastTree.OPTIONS), null);
     }
 
     private void log(long first, long last, DataTree target, Slice data) throws IOException {
-        try (TxnLog log = new TxnLog(disk, new TxnLogOptions(4096, 0, false))) {
+        try (TxnLog log = newLog()) {
             for (long zxid = first; zxid <= last; zxid++) {
-                time += 1000;
+
                 Txn create =
                         new Txn.Create(
                                 OpCode.CREATE,
@@ -80,13 +87,22 @@ public final class ScriptedServer {
                                 Acl.OPEN,
                                 false,
                                 -1);
-                target.apply(new LoggedTxn(1, 0, zxid, time, create), TreeListener.NONE);
-                JuteWriter out = new JuteWriter();
-                new LoggedTxn(1, 0, zxid, time, create, true, target.digest()).write(out);
-                log.append(zxid, Slice.of(out.toByteArray()));
-                log.sync();
+                append(log, zxid, target, create);
             }
         }
+    }
+
+    private TxnLog newLog() throws IOException {
+        return new TxnLog(disk, new TxnLogOptions(4096, 0, false));
+    }
+
+    private void append(TxnLog log, long zxid, DataTree target, Txn txn) throws IOException {
+        time += 1000;
+        target.apply(new LoggedTxn(1, 0, zxid, time, txn), TreeListener.NONE);
+        JuteWriter out = new JuteWriter();
+        new LoggedTxn(1, 0, zxid, time, txn, true, target.digest()).write(out);
+        log.append(zxid, Slice.of(out.toByteArray()));
+        log.sync();
     }
 
     public static PastTree<DataTree> treeAt(Path place, String moment) throws IOException {
@@ -108,7 +124,7 @@ public final class ScriptedServer {
         return new LogSearch(
                 source,
                 new LogFilter(
-                        List.of(), new Moment(Moment.Kind.ZXID, 0), Moment.END, Set.of(), Set.of()),
+                        _ -> true, new Moment(Moment.Kind.ZXID, 0), Moment.END, Set.of(), Set.of()),
                 change -> paths.add(change.path()),
                 warnings::add,
                 _ -> {});
