@@ -18,8 +18,6 @@ import zabra.tools.history.Verdict.Reason;
 
 /** Decides which deletes an undo takes back. It reads no file and no clock. */
 public final class Accidents {
-    /** A command that is repeated within this time continues the same accident. */
-    private static final long REPEAT_MILLIS = 60_000;
 
     /** Deletes that are further from an accident than this have nothing to do with it. */
     private static final long RELATED_MILLIS = 3_600_000;
@@ -67,31 +65,28 @@ public final class Accidents {
         // Where a consumer is known, a run that looks like its work is never sure to be a repeat.
         Set<DeleteRun.Deleter> consumers = new HashSet<>();
         boolean shortConsumers = false;
+        Attempts attempts = null;
         for (DeleteRun run : facts.runs()) {
-            boolean repeats = !accidents.isEmpty() && repeats(accidents.getLast().getLast(), run);
-            if (run.isSuspect() && !repeats) {
-                accidents.add(new ArrayList<>(List.of(run)));
+            boolean repeats = attempts != null && attempts.isContinuedBy(run);
+            if (run.isSuspect() && run.deleter().works) {
+                // A delete of the application does not separate two attempts.
+                accidents.add(List.of(run));
+            } else if (run.isSuspect() && !repeats) {
+                attempts = new Attempts(facts, run);
+                accidents.add(attempts.runs());
             } else if (run.isSuspect()) {
-                accidents.getLast().add(run);
+                attempts.add(run);
             } else if (!mayBeAttempt(run)) {
                 consumers.add(run.deleter());
             } else if (repeats && !shortConsumers && !consumers.contains(run.deleter())) {
-                accidents.getLast().add(run);
+                attempts.add(run);
             } else if (!isUndone(run)) {
                 doubtful.add(run);
                 consumers.add(run.deleter());
                 shortConsumers |= run.deleter().isShort();
             }
         }
-    }
-
-    private static boolean repeats(DeleteRun earlier, DeleteRun run) {
-        return run.generation() == earlier.generation()
-                && run.changes().firstMillis() - earlier.changes().lastMillis() < REPEAT_MILLIS
-                && (run.isSuspect() || run.firstZxid() > earlier.lastZxid())
-                && (run.deleter() == earlier.deleter()
-                        ? !run.deleter().works
-                        : run.deleter().isShort() && earlier.deleter().isShort());
+        accidents.sort(Comparator.comparingLong(runs -> runs.getLast().firstZxid()));
     }
 
     /** Attempts follow each other. A consumer goes on while another session begins to delete. */
@@ -101,7 +96,7 @@ public final class Accidents {
     }
 
     private boolean isUndone(DeleteRun run) {
-        return facts.undone().contains(run.firstZxid());
+        return facts.undone().containsKey(run.firstZxid());
     }
 
     /** The newest accident stays even if it is undone, so that a second run means the same one. */
@@ -277,7 +272,7 @@ public final class Accidents {
         if (first.deleter().isShort()
                 && !LogWalk.isFirstOfEnsemble(facts.first().zxid())
                 && first.changes().firstMillis() - facts.first().timeMillis().orElseThrow()
-                        < REPEAT_MILLIS) {
+                        < Attempts.REPEAT_MILLIS) {
             doubts.add(
                     "the search begins less than a minute before the accident, so it may have"
                         + " missed earlier attempts. If the files begin there, give a backup with"
@@ -292,7 +287,7 @@ public final class Accidents {
         for (DeleteRun run : taken) {
             ChangeRun changes = run.changes();
             String session = "session " + Zxid.toString(changes.session());
-            boolean lasted = changes.lastMillis() - changes.firstMillis() > REPEAT_MILLIS;
+            boolean lasted = changes.lastMillis() - changes.firstMillis() > Attempts.REPEAT_MILLIS;
             if (run.ordinary() > 0
                     && (run.deleter().works || (lasted && !run.deleter().isShort()))) {
                 doubts.add(

@@ -7,6 +7,7 @@ package zabra.tools.history;
  * @param ordinary how many are of the kind that the application itself makes
  * @param backwards rises by one for each step to a lower sequence number, and falls by two for each
  *     step to a higher one. Consumers go up, and a recursive delete often goes down
+ * @param lastPath the znode that it deleted last
  * @param tookRoot whether it deleted the root of the subtree
  * @param outside the deletes of the same run outside the subtree, without the ordinary ones
  * @param mayBeCut whether it may have begun in a part of the log that the files lack
@@ -17,6 +18,7 @@ public record DeleteRun(
         Deleter deleter,
         long ordinary,
         long backwards,
+        String lastPath,
         boolean tookRoot,
         long outside,
         boolean mayBeCut,
@@ -68,6 +70,7 @@ public record DeleteRun(
                         earlier.deleter,
                         earlier.ordinary + later.ordinary,
                         earlier.backwards + later.backwards,
+                        later.lastPath,
                         later.tookRoot,
                         earlier.outside + later.outside,
                         earlier.mayBeCut,
@@ -76,6 +79,14 @@ public record DeleteRun(
 
     DeleteRun withOutside(long count) {
         return new DeleteRun(
-                changes, deleter, ordinary, backwards, tookRoot, count, mayBeCut, generation);
+                changes,
+                deleter,
+                ordinary,
+                backwards,
+                lastPath,
+                tookRoot,
+                count,
+                mayBeCut,
+                generation);
     }
 }

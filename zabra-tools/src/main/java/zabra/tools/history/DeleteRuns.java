@@ -226,6 +226,7 @@ final class DeleteRuns {
                                 writer.deleter,
                                 ordinary ? 1 : 0,
                                 direction < 0 ? 1 : -2L * direction,
+                                path,
                                 path.equals(root),
                                 0,
                                 mayBeCut(writer),

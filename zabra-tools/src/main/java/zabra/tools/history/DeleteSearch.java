@@ -96,7 +96,7 @@ public final class DeleteSearch {
                 last,
                 runs.total(),
                 all,
-                plain ? Set.of() : new Losses(source, root, progress).undone(all, oldest, room),
+                plain ? Map.of() : new Losses(source, root, progress).undone(all, oldest, room),
                 new Deletes.Rest(
                         List.copyOf(sums.values()), unnamed, runs.automatic(), droppedMillis),
                 oldest,

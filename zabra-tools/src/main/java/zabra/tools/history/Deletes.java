@@ -1,7 +1,7 @@
 package zabra.tools.history;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -11,7 +11,8 @@ import java.util.function.Predicate;
  *
  * @param first the first transaction that was searched
  * @param runs those that may belong to an accident, or that the user has named; the oldest first
- * @param undone the first zxids of the runs whose znodes are back, or were ephemerals
+ * @param undone the first zxids of the runs whose znodes are back, or were ephemerals. Each has the
+ *     zxid at which its last znode returned, or 0
  * @param oldestZxid the first transaction that the snapshots allow to take back
  * @param isOrdinary whether the application itself deletes such znodes
  */
@@ -21,7 +22,7 @@ public record Deletes(
         Point last,
         long total,
         List<DeleteRun> runs,
-        Set<Long> undone,
+        Map<Long, Long> undone,
         Rest rest,
         long oldestZxid,
         Predicate<String> isOrdinary) {

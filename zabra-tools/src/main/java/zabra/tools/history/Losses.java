@@ -2,10 +2,8 @@ package zabra.tools.history;
 
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import zabra.protocol.Slice;
 import zabra.tools.text.TreeOrder;
@@ -17,41 +15,42 @@ import zabra.tools.text.TreeOrder;
  */
 record Losses(Source source, String root, Consumer<String> progress) {
     /** What the files show of a znode. {@code data} is empty if the znode has none. */
-    private record Znode(boolean ephemeral, Slice data) {
+    private record Znode(boolean ephemeral, boolean numbered, Slice data) {
         Znode {
             data = data == null ? Slice.of(new byte[0]) : data;
         }
 
         boolean replaces(Znode deleted) {
             return !ephemeral
+                    && !numbered
                     && deleted != null
                     && (deleted.data.length() == 0 || deleted.data.equals(data));
         }
     }
 
     /**
-     * The first zxids of the runs that are undone.
+     * The runs that are undone: see {@link Deletes#undone}.
      *
      * @param runs the oldest must come first
      * @param oldestZxid no snapshot has the data from before this transaction
      */
-    Set<Long> undone(List<DeleteRun> runs, long oldestZxid, Scratch room) throws IOException {
+    Map<Long, Long> undone(List<DeleteRun> runs, long oldestZxid, Scratch room) throws IOException {
         long first = runs.getFirst().firstZxid();
-        Set<Long> undone = new HashSet<>();
+        Map<Long, Long> undone = new HashMap<>();
         try (SortedChanges changes = new SortedChanges(root, room)) {
             if (changes.load(source, first, progress).isPresent()) {
                 return undone;
             }
-            runs.forEach(run -> undone.add(run.firstZxid()));
+            runs.forEach(run -> undone.put(run.firstZxid(), 0L));
             try (SortedTree tree = treeBefore(Math.max(first, oldestZxid), room)) {
-                undone.removeAll(
-                        missed(
-                                new Selection(
-                                        runs.stream()
-                                                .map(run -> Selection.Part.of(run.changes()))
-                                                .toList()),
-                                changes.read(),
-                                tree == null ? () -> null : tree.read(root)));
+                followAll(
+                        new Selection(
+                                runs.stream()
+                                        .map(run -> Selection.Part.of(run.changes()))
+                                        .toList()),
+                        changes.read(),
+                        tree == null ? () -> null : tree.read(root),
+                        undone);
             }
         }
         return undone;
@@ -67,9 +66,13 @@ record Losses(Source source, String root, Consumer<String> progress) {
         }
     }
 
-    private Set<Long> missed(Selection runs, SortedChanges.Cursor changes, SortedTree.Cursor znodes)
+    /** Removes the runs that still lack a znode from {@code undone}, and dates the others. */
+    private static void followAll(
+            Selection runs,
+            SortedChanges.Cursor changes,
+            SortedTree.Cursor znodes,
+            Map<Long, Long> undone)
             throws IOException {
-        Set<Long> missed = new HashSet<>();
         SortedTree.Entry znode = znodes.next();
         for (SortedChanges.Entry change = changes.next(); change != null; ) {
             String path = change.path();
@@ -79,15 +82,14 @@ record Losses(Source source, String root, Consumer<String> progress) {
             // The tree can be newer than the first change.
             Znode known =
                     znode != null && znode.path().equals(path) && znode.stat().mzxid < change.zxid()
-                            ? new Znode(isSession(znode.stat().ephemeralOwner), znode.data())
+                            ? new Znode(isSession(znode.stat().ephemeralOwner), false, znode.data())
                             : null;
             Map<Long, Znode> taken = new HashMap<>();
             for (; change != null && change.path().equals(path); change = changes.next()) {
-                known = follow(change, known, runs, taken);
+                known = follow(change, known, runs, taken, undone);
             }
-            missed.addAll(taken.keySet());
+            taken.keySet().forEach(undone::remove);
         }
-        return missed;
     }
 
     /**
@@ -95,16 +97,30 @@ record Losses(Source source, String root, Consumer<String> progress) {
      * null if it is unknown.
      */
     private static Znode follow(
-            SortedChanges.Entry change, Znode before, Selection runs, Map<Long, Znode> taken) {
+            SortedChanges.Entry change,
+            Znode before,
+            Selection runs,
+            Map<Long, Znode> taken,
+            Map<Long, Long> undone) {
         Znode after =
                 switch (change.kind()) {
                     case DELETE -> null;
-                    case CREATE -> new Znode(isSession(change.number()), change.data());
-                    case SET -> new Znode(before != null && before.ephemeral(), change.data());
+                    case CREATE ->
+                            new Znode(isSession(change.number()), change.numbered(), change.data());
+                    case SET ->
+                            new Znode(
+                                    before != null && before.ephemeral(),
+                                    before != null && before.numbered(),
+                                    change.data());
                     case ACL, NEW_CHILD -> before;
                 };
         if (after != null) {
-            taken.values().removeIf(after::replaces);
+            for (long run : List.copyOf(taken.keySet())) {
+                if (after.replaces(taken.get(run))) {
+                    taken.remove(run);
+                    undone.computeIfPresent(run, (_, zxid) -> Math.max(zxid, change.zxid()));
+                }
+            }
         } else if (change.kind() == SortedChanges.Kind.DELETE
                 && (before == null || !before.ephemeral())) {
             runs.partOf(change)

@@ -40,6 +40,8 @@ public final class SortedChanges implements Closeable {
      * @param acl of a create, or the new one
      * @param number the ephemeralOwner of a create, the new aversion, or the sequence number after
      *     a new child, which is -1 if the log does not have it
+     * @param numbered whether it is a create outside a multi whose name ends with the parent's
+     *     sequence number. An undo writes only multis, so such a znode is a new one
      */
     public record Entry(
             String path,
@@ -48,11 +50,12 @@ public final class SortedChanges implements Closeable {
             long zxid,
             Slice data,
             List<Acl> acl,
-            long number) {
+            long number,
+            boolean numbered) {
         private void write(JuteWriter out) {
             out.writeString(path).writeString(kind.name()).writeLong(session).writeLong(zxid);
             Acl.writeList(out.writeSlice(data), acl);
-            out.writeLong(number);
+            out.writeLong(number).writeBoolean(numbered);
         }
 
         private static Entry read(JuteReader in) {
@@ -63,7 +66,8 @@ public final class SortedChanges implements Closeable {
                     in.readLong(),
                     Slice.of(in.readBuffer()),
                     Acl.readList(in),
-                    in.readLong());
+                    in.readLong(),
+                    in.readBoolean());
         }
     }
 
@@ -153,7 +157,8 @@ public final class SortedChanges implements Closeable {
                         txn.zxid(),
                         data == null ? null : Slice.of(data.toByteArray()),
                         acl == null ? Acl.OPEN : acl,
-                        number));
+                        number,
+                        kind == Kind.CREATE && isNumbered(txn.txn())));
         heapBytes +=
                 OVERHEAD_BYTES
                         + 2L * path.length()
@@ -163,6 +168,18 @@ public final class SortedChanges implements Closeable {
             runs.spill(recent);
             heapBytes = 0;
         }
+    }
+
+    private static boolean isNumbered(Txn txn) {
+        int next =
+                switch (txn) {
+                    case Txn.Create t -> t.parentCversion();
+                    case Txn.CreateTtl t -> t.parentCversion();
+                    default -> 0;
+                };
+        return txn instanceof Txn.WithData create
+                && Habits.isSequential(create.path())
+                && Habits.number(create.path()) + 1 == next;
     }
 
     /** It may be called many times. */

@@ -215,6 +215,37 @@ final class AccidentsTest {
     }
 
     @Test
+    void znodesThatTheApplicationCreatesAgainDoNotSeparateAttempts() throws IOException {
+        command(10, "/a", "/b");
+        create(APP, "/a");
+        command(11, "/a");
+        create(APP, "/a");
+        command(12, "/a", "/c", "/d", "");
+        assertThat(text(sure().account().taken())).containsExactly("10:2", "11:1", "12:4");
+        create(OTHER, "", "/a", "/b", "/c", "/d");
+        assertThat(sure().account().taken()).as("a second undo means the same").hasSize(3);
+    }
+
+    @Test
+    void aDeleteOfTheApplicationDoesNotSeparateAttempts() throws IOException {
+        command(10, "/a");
+        delete(APP, "/b");
+        command(11, "/c", "/d", "");
+        assertThat(unsure().offers())
+                .extracting(offer -> text(offer.runs()))
+                .contains(List.of("10:1", "11:3"));
+    }
+
+    @Test
+    void aDeleteThatHasSucceededIsNoAttemptAtTheNextOne() throws IOException {
+        create(APP, "/a/old");
+        command(10, "/a/old", "/a");
+        create(APP, "/a", "/a/new");
+        command(11, "/a/new", "/a");
+        assertThat(unsure().reason()).isEqualTo(Verdict.Reason.SEVERAL_ACCIDENTS);
+    }
+
+    @Test
     void aSlowSessionThatHasEndedIsAConsumer() throws IOException {
         jobs(4);
         commit(10, new Txn.CreateSession(30_000));
