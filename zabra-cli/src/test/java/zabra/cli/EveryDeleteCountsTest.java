@@ -25,7 +25,8 @@ final class EveryDeleteCountsTest {
             Pattern.compile("(?m)^  (?:.* deleted (\\d+) znodes? |and (\\d+) more, by )");
     private static final Pattern SUMS =
             Pattern.compile(
-                    "/app: (\\d+)\\. [^:]+: (\\d+)\\. Staying: (\\d+)\\.(?: Of [^:]+: (\\d+))?");
+                    "/app: (\\d+)\\. [^:]+: (\\d+)\\. Staying: (\\d+)\\.(?: Deletes [^:]+:"
+                            + " (\\d+))?");
 
     private enum Outcome {
         EXACT,
@@ -79,7 +80,7 @@ final class EveryDeleteCountsTest {
         String named = listing.replaceFirst("(?s)^To take back:\n(  [^\n]*\n)+", "");
         missing.forEach(session -> assertThat(named).contains("session " + Zxid.toString(session)));
         if (run.code() == 0) {
-            assertThat(run.out()).contains("Done. Deletes that stay, as listed above: ");
+            assertThat(run.out()).contains("Done. Deletes outside the accident, which stay: ");
         } else {
             assertThat(run.code()).as("%s", run).isEqualTo(1);
             assertThat(lasting()).isEqualTo(before);

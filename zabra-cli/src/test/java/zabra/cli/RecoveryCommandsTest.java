@@ -174,7 +174,8 @@ final class RecoveryCommandsTest {
             create(path, CreateMode.PERSISTENT);
         }
         create("/app/used/lock", CreateMode.EPHEMERAL);
-        undo("/app");
+        assertThat(run(1, "undo /app --from ~/data --yes LIVE --at " + good + AUTH).out())
+                .contains("not as they were: 2.");
         assertThat(diff())
                 .hasSize(6)
                 .contains("~ /app/queue: data null -> ''", "~ /app/secret: ACL");

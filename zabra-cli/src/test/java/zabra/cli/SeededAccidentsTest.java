@@ -104,14 +104,17 @@ final class SeededAccidentsTest {
             waiting.putAll(taken);
             waiting.keySet().retainAll(expected.keySet());
             taken.forEach(expected::putIfAbsent);
-            assertThat(server.run(0, "undo /app ~/zoo.cfg --yes").out())
+            boolean complete =
+                    waiting.entrySet().stream()
+                            .allMatch(each -> each.getValue().equals(expected.get(each.getKey())));
+            assertThat(server.run(complete ? 0 : 1, "undo /app ~/zoo.cfg --yes").out())
                     .contains("session " + session, "as digest:ann deleted " + deletes + " znodes");
             assertThat(server.tree("/app")).isEqualTo(expected).hasSizeGreaterThan(left);
-            checkNumbersAndSecondRun();
+            checkNumbersAndSecondRun(complete);
         }
     }
 
-    private void checkNumbersAndSecondRun() throws InterruptedException {
+    private void checkNumbersAndSecondRun(boolean wasComplete) throws InterruptedException {
         for (String parent : List.of(QUEUE, LOCKS)) {
             int highest = numbers.get(parent);
             assertThat(numbered(workers.getFirst(), parent, CreateMode.PERSISTENT_SEQUENTIAL))
@@ -119,7 +122,10 @@ final class SeededAccidentsTest {
         }
         work(40);
         Map<String, Value> later = server.tree("/app");
-        server.run(0, "undo /app ~/zoo.cfg --yes");
+        Run second = server.run("undo /app ~/zoo.cfg --yes");
+        assertThat(second.code() == 0 || (!wasComplete && second.out().contains("is incomplete")))
+                .as("%s", second)
+                .isTrue();
         Map<String, Value> again = server.tree("/app");
         // An entry comes back once a newer one with the same number has been consumed.
         again.entrySet()

@@ -28,7 +28,7 @@ final class UndoChoiceTest extends UndoFixture {
         delete(app, waiting, "/queue", "/config", "");
         Run run = undo(0, "");
         assertThat(run.out()).contains("as digest:ann deleted 4 znodes at or below " + root);
-        assertThat(run.out()).contains("To take back: 4. Staying: 2.", "as listed above: 2.");
+        assertThat(run.out()).contains("To take back: 4. Staying: 2.", "accident, which stay: 2.");
         assertThat(run.err()).contains("may belong to the application");
         assertThat(server.tree(root)).isEqualTo(before);
     }
@@ -170,6 +170,6 @@ final class UndoChoiceTest extends UndoFixture {
         String session = "--dry-run --session " + Zxid.toString(app.sessionId());
         assertThat(undo(0, session).out()).contains("Other deletes, which stay", "Staying: 1.");
         undo(0, "");
-        assertThat(undo(0, session).out()).contains("Staying: 0. Of znodes that are back");
+        assertThat(undo(0, session).out()).contains("Staying: 0. Deletes that need no undo");
     }
 }

@@ -73,7 +73,7 @@ final class UndoRestoreTest extends UndoFixture {
         set(app, "", "old");
         deleteAll();
         create(app, "");
-        assertThat(undo(0, "").out()).contains("Znodes that keep other data or another ACL: 1");
+        assertThat(undo(1, "").out()).contains("Znodes that keep other data or another ACL: 1");
         assertThat(data("")).isEmpty();
         delete(app, entry);
         assertThat(undo(0, "--overwrite").out()).contains("leave deleted");
@@ -101,7 +101,7 @@ final class UndoRestoreTest extends UndoFixture {
         delete(app, "/consumed");
         String session = "--session " + Zxid.toString(script.sessionId());
 
-        Run run = undo(0, session);
+        Run run = undo(1, session);
         assertThat(run.out()).contains("set data 5 times", "deleted 2 znodes", "created 5 znodes");
         assertThat(run.err()).contains("changes outside " + root + ": 1", "still open");
         assertThat(String.join(" ", names()))
@@ -114,7 +114,7 @@ final class UndoRestoreTest extends UndoFixture {
         for (String name : List.of("/acl", "/adopted", "/between", "/both")) {
             assertThat(server.value(root + name)).isEqualTo(new Value("theirs", Acl.OPEN, false));
         }
-        assertThat(undo(0, session).out()).contains("Nothing was changed");
+        assertThat(undo(1, session).out()).contains("Nothing was changed");
 
         undo(0, session + " --overwrite --delete");
         assertThat(String.join(" ", names()))

@@ -40,7 +40,8 @@ record AccountText(Account account, String root, Clients clients, int linesMax, 
                                 account.staying(),
                                 needless == 0
                                         ? ""
-                                        : " Of znodes that are back, or were temporary: "
+                                        : " Deletes that need no undo, because the znode is back or"
+                                                + " was temporary: "
                                                 + needless
                                                 + "."));
     }

@@ -77,11 +77,13 @@ public final class ImportCommand extends Subcommand {
         String servers = connection.describe();
         return connection.run(client -> {
             Import work = new Import(client, export, name, target, merge.rules(), report::progress);
-            Plan plan = merge.plan(work, servers, report);
+            Plan plan = merge.plan(work, servers, false, report);
             work.notes().forEach(report::say);
             JsonObject json = new JsonObject().put("notes", work.notes());
             merge.sayRules(connection, client, json, report);
-            return merge.apply(work, plan, json, 0, report);
+            boolean applied = merge.apply(work, plan, json, report);
+            report.result(() -> json, () -> MergeOptions.outcome(plan, applied));
+            return 0;
         });
     }
 }

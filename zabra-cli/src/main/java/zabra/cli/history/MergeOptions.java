@@ -84,11 +84,12 @@ final class MergeOptions {
         return new MergeRules(overwrite, delete, !noSequences, sequencesMax);
     }
 
-    Plan plan(Merge merge, String servers, Report report) throws IOException, InterruptedException {
+    Plan plan(Merge merge, String servers, boolean values, Report report)
+            throws IOException, InterruptedException {
         if (sequencesMax < 0) {
             throw report.usage("--sequences-max must not be negative");
         }
-        Plan plan = new Plan(verbose ? Integer.MAX_VALUE : EXAMPLES);
+        Plan plan = new Plan(verbose ? Integer.MAX_VALUE : EXAMPLES, values);
         merge.plan(plan);
         plan.warnings().forEach(report::warn);
         report.say("Plan for " + servers + ":");
@@ -125,8 +126,12 @@ final class MergeOptions {
         }
     }
 
-    /** Returns the exit code. {@code staying} counts the deletes that an undo leaves alone. */
-    int apply(Merge merge, Plan plan, JsonObject json, long staying, Report report)
+    boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Asks, and writes. Returns false if it had nothing to write, or this is a dry run. */
+    boolean apply(Merge merge, Plan plan, JsonObject json, Report report)
             throws IOException, InterruptedException {
         boolean applied = plan.writes() && !dryRun;
         if (applied) {
@@ -145,19 +150,14 @@ final class MergeOptions {
                             + ". To avoid that, run the command with a higher --sequences-max, and"
                             + " with the right to create and delete children there");
         }
+        json.put("plan", plan.json()).put("applied", applied);
+        return applied;
+    }
+
+    /** The last line of a command that has succeeded. */
+    static String outcome(Plan plan, boolean applied) {
         long kept = plan.count(Step.Action.KEEP_CHANGED);
-        report.result(
-                () -> json.put("plan", plan.json()).put("applied", applied),
-                () ->
-                        (applied ? "Done." : "Nothing was changed.")
-                                + (staying == 0
-                                        ? ""
-                                        : " Deletes that stay, as listed above: " + staying + ".")
-                                + (kept == 0
-                                        ? ""
-                                        : " Znodes that keep other data or another ACL: "
-                                                + kept
-                                                + "."));
-        return 0;
+        return (applied ? "Done." : "Nothing was changed.")
+                + (kept == 0 ? "" : " Znodes that keep other data or another ACL: " + kept + ".");
     }
 }

@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
@@ -15,7 +16,8 @@ import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
-import zabra.tools.subtree.Merge;
+import zabra.tools.subtree.Leftovers;
+import zabra.tools.subtree.PastMerge;
 import zabra.tools.subtree.Plan;
 import zabra.tools.subtree.SameEnsemble;
 import zabra.tools.subtree.TakeBack;
@@ -34,13 +36,14 @@ import zabra.tools.subtree.Undo;
             "",
             "It shows its plan and asks first. What other sessions have changed since stays, unless"
                 + " you give --overwrite or --delete. It never creates or changes an ephemeral. If"
-                + " it is interrupted, run it again."
+                + " it is interrupted, run it again. If a znode does not come back, it exits with"
+                + " 1."
         },
         footer = {
             "",
             "Examples:",
             "  zabra undo /app zoo.cfg",
-            "  zabra undo /app zoo.cfg --session 0x100007a3c2f0001",
+            "  zabra undo /app zoo.cfg --session 0x100007a3c2f0001 --values",
             "  zabra undo /app zoo.cfg --server zk1:2181 --auth-file super.txt",
             "  zabra undo /app/config zoo.cfg --at 10m --overwrite",
             "  zabra undo /app zoo.cfg --from backup.zip --at end"
@@ -59,6 +62,8 @@ public final class UndoCommand extends Subcommand {
     @Mixin private UndoSource place;
     @Mixin private ConnectionOptions connection;
     @Mixin private MergeOptions merge;
+
+    @Mixin private ValuesOption values;
 
     @Override
     protected int run() throws IOException, InterruptedException {
@@ -111,18 +116,51 @@ public final class UndoCommand extends Subcommand {
                         return new TakeBack(client, past, merge.rules(), report::progress);
                     },
                     found.json().put("moment", tree.point().json()),
-                    found.text().account().staying());
+                    choice.isSession() ? 0 : found.text().account().staying());
         }
     }
 
     private int merge(
-            String servers, ConnectionOptions.Work<Merge> work, JsonObject json, long staying)
+            String servers, ConnectionOptions.Work<PastMerge> work, JsonObject json, long staying)
             throws IOException, InterruptedException {
         return connection.run(client -> {
-            Merge undo = work.run(client);
-            Plan plan = merge.plan(undo, servers, report);
+            PastMerge undo = work.run(client);
+            Plan plan = merge.plan(undo, servers, values.isGiven(), report);
+            if (!values.isGiven() && plan.discardsValues()) {
+                report.say("To see the data and the ACLs, run the command with --values.");
+            }
             merge.sayRules(connection, client, json, report);
-            return merge.apply(undo, plan, json, staying, report);
+            boolean applied = merge.apply(undo, plan, json, report);
+            Leftovers leftovers = undo.leftovers();
+            json.put("notBack", leftovers.count());
+            if (leftovers.count() > 0) {
+                return sayLeftovers(leftovers, applied, json);
+            }
+            String others =
+                    staying == 0
+                            ? ""
+                            : " Deletes outside the accident, which stay: " + staying + ".";
+            report.result(() -> json, () -> MergeOptions.outcome(plan, applied) + others);
+            return 0;
         });
+    }
+
+    /** Returns the exit code. A dry run has done its job, whatever its plan leaves out. */
+    private int sayLeftovers(Leftovers leftovers, boolean applied, JsonObject json) {
+        leftovers.lines().forEach(report::say);
+        if (merge.isDryRun()) {
+            report.result(() -> json, () -> "Nothing was changed. The undo would be incomplete.");
+            return 0;
+        }
+        Failure failure =
+                Failure.failed(
+                        (applied ? "" : "Nothing was changed. ")
+                                + "The undo is incomplete. Znodes that are not as they were: "
+                                + leftovers.count()
+                                + ".");
+        report.result(
+                () -> json.put("error", failure.error()).put("message", failure.message()),
+                failure::message);
+        return 1;
     }
 }

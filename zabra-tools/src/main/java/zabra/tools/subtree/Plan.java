@@ -10,18 +10,29 @@ import zabra.tools.subtree.Step.Action;
 
 /** Sums up steps for a user. */
 public final class Plan implements Step.Visitor {
+    /** The plan holds its lines in memory, so it stops adding values after this many lines. */
+    private static final int VALUE_LINES_MAX = 10_000;
+
     private final int examplesMax;
+    private final boolean showsValues;
     private final Map<Action, Long> counts = new EnumMap<>(Action.class);
     private final Map<Action, List<Example>> examples = new EnumMap<>(Action.class);
     private final List<String> warnings = new ArrayList<>();
     private final AtomicLong made = new AtomicLong();
     private long raised;
+    private int valueLines;
 
-    private record Example(String path, String detail) {}
+    private record Example(String path, String detail, List<String> values) {}
 
     /** Lists this many znodes for each action. */
     public Plan(int examplesMax) {
+        this(examplesMax, false);
+    }
+
+    /** The same, and it can show the data and the ACL of each listed znode. */
+    public Plan(int examplesMax, boolean showsValues) {
         this.examplesMax = examplesMax;
+        this.showsValues = showsValues;
     }
 
     @Override
@@ -32,7 +43,10 @@ public final class Plan implements Step.Visitor {
         }
     }
 
-    private static Example example(Step step) {
+    private Example example(Step step) {
+        List<String> values =
+                showsValues && valueLines < VALUE_LINES_MAX ? step.values() : List.of();
+        valueLines += values.size();
         return new Example(
                 step.path(),
                 step.action() == Action.KEEP_SEQUENCE
@@ -41,7 +55,8 @@ public final class Plan implements Step.Visitor {
                                 + ", and was "
                                 + Integer.toUnsignedString(step.wanted().sequence())
                                 + ")"
-                        : "");
+                        : "",
+                values);
     }
 
     void warn(String text) {
@@ -83,6 +98,11 @@ public final class Plan implements Step.Visitor {
         return counts.keySet().stream().anyMatch(Action::writes);
     }
 
+    /** Whether it overwrites or deletes anything. */
+    public boolean discardsValues() {
+        return counts.keySet().stream().anyMatch(Action::destroys);
+    }
+
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         counts.forEach((action, count) -> {
@@ -95,12 +115,18 @@ public final class Plan implements Step.Visitor {
                                             + raised
                                             + " times; see --no-sequences)"
                                     : ""));
-            examples.get(action)
-                    .forEach(example -> lines.add("  " + example.path() + example.detail()));
+            for (Example example : examples.get(action)) {
+                lines.add("  " + example.path() + example.detail());
+                example.values().forEach(line -> lines.add("  " + line));
+            }
             if (count > examplesMax) {
                 lines.add("  and " + (count - examplesMax) + " more (see --verbose)");
             }
         });
+        if (valueLines >= VALUE_LINES_MAX) {
+            lines.add(
+                    "The plan has no room for more values. zabra diff --values shows all of them.");
+        }
         return lines;
     }
 

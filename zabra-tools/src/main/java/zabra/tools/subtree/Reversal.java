@@ -6,6 +6,7 @@ import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.server.export.Node;
+import zabra.tools.history.Habits;
 import zabra.tools.history.Mistake;
 import zabra.tools.subtree.Step.Action;
 
@@ -18,6 +19,7 @@ final class Reversal {
     private final MergeRules rules;
     private final Step.Visitor steps;
     private final Planner planner;
+    private final Leftovers leftovers;
 
     /** The last znode that another session has consumed. Nothing below it comes back. */
     private String consumed;
@@ -25,7 +27,18 @@ final class Reversal {
     /** The highest znode around the current path that is to be deleted. */
     private String unwanted;
 
-    Reversal(Mistake mistake, MergeRules rules, Rights rights, Step.Visitor steps) {
+    /**
+     * The highest path around the current one that a newer znode uses. Nothing below it comes back.
+     */
+    private String inUse;
+
+    Reversal(
+            Mistake mistake,
+            MergeRules rules,
+            Rights rights,
+            Step.Visitor steps,
+            Leftovers leftovers) {
+        this.leftovers = leftovers;
         this.mistake = mistake;
         this.rules = rules;
         this.steps = steps;
@@ -33,7 +46,18 @@ final class Reversal {
                 new Planner(
                         new MergeRules(true, true, rules.sequences(), rules.sequencesMax()),
                         rights,
-                        steps);
+                        this::visitPlanned);
+    }
+
+    private void visitPlanned(Step step) throws IOException, InterruptedException {
+        boolean stays =
+                step.action() == Action.KEEP_ADDED || step.action() == Action.KEEP_EPHEMERAL;
+        if (stays && step.wanted() != null) {
+            leftovers.add(Leftovers.Reason.NAME_IN_USE, step.path());
+        } else if (stays && !step.live().isEphemeral()) {
+            leftovers.add(Leftovers.Reason.HAS_CHILDREN, step.path());
+        }
+        steps.visit(step);
     }
 
     void finish() throws IOException, InterruptedException {
@@ -52,12 +76,26 @@ final class Reversal {
 
     void enter(ZnodeHistory history, Node live) throws IOException, InterruptedException {
         boolean wasTaken = history.touched && history.without != null;
-        if (live == null && wasTaken && history.logged == null && !isIn(history.path, consumed)) {
+        if (history.deletedLater != null) {
+            steps.visit(new Step(Action.SKIP_LATER, history.deletedLater, null, 0));
+        }
+        if (history.deletedUnrelated) {
+            leftovers.add(Leftovers.Reason.DELETED_TWICE, history.path);
+        }
+        if (wasTaken && !history.without.isEphemeral() && isNameInUse(history, live)) {
+            enterNewer(history, live);
+        } else if (live == null
+                && wasTaken
+                && history.logged == null
+                && !isIn(history.path, consumed)) {
             planner.enter(history.counted(original(history)), null);
         } else if (live == null) {
             // A znode that the log has, and the server does not, was deleted a moment ago.
             if (history.lost || (wasTaken && !history.without.isEphemeral())) {
                 steps.visit(new Step(Action.KEEP_DELETED, history.lasting, null, 0));
+                if (!history.returned && !mistake.isConsumed().test(history.path)) {
+                    leftovers.add(Leftovers.Reason.DELETED_AGAIN, history.path);
+                }
             }
             enterMissing(history);
         } else if (live.isEphemeral()) {
@@ -71,6 +109,28 @@ final class Reversal {
         } else {
             planner.keep(live);
         }
+    }
+
+    private boolean isNameInUse(ZnodeHistory history, Node live) {
+        if (history.nameReused || isIn(history.path, inUse)) {
+            return true;
+        }
+        // A busy application is ahead of the files.
+        return history.logged == null
+                && live != null
+                && (live.isEphemeral()
+                        || (Habits.isSequential(history.path) && !live.hasDataOf(history.without)));
+    }
+
+    /** No option overwrites the newer znode: that would only exchange one lost job for another. */
+    private void enterNewer(ZnodeHistory history, Node live)
+            throws IOException, InterruptedException {
+        inUse = isIn(history.path, inUse) ? inUse : history.path;
+        if (live != null) {
+            planner.keep(live);
+        }
+        steps.visit(new Step(Action.KEEP_NEWER, history.without, live, 0));
+        leftovers.add(Leftovers.Reason.NAME_IN_USE, history.path);
     }
 
     private static boolean isIn(String path, String top) {
@@ -107,6 +167,7 @@ final class Reversal {
         } else {
             planner.keep(live);
             steps.visit(new Step(Action.KEEP_CHANGED, null, live, 0));
+            leftovers.add(Leftovers.Reason.OTHER_VALUE, history.path);
         }
     }
 
@@ -124,9 +185,11 @@ final class Reversal {
                         : live.acl();
         Node wanted = live.with(data, acl, history.takenSequence);
         planner.enter(wanted, live);
-        if ((history.dataTouched && !wanted.hasDataOf(history.before))
-                || (history.aclTouched && !wanted.hasAclOf(history.before))) {
+        if (!history.isAsBefore(wanted)) {
             steps.visit(new Step(Action.KEEP_CHANGED, history.before, live, 0));
+            if (!history.returned) {
+                leftovers.add(Leftovers.Reason.OTHER_VALUE, history.path);
+            }
         }
     }
 }

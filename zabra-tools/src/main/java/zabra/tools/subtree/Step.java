@@ -1,8 +1,10 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import zabra.server.export.Node;
+import zabra.tools.files.ZnodeValue;
 
 /**
  * One step that makes a live subtree like a wanted one, or a difference that stays.
@@ -29,6 +31,8 @@ public record Step(Action action, Node wanted, Node live, long amount, boolean o
         KEEP_CHANGED("keep other data or ACL (see --overwrite)"),
         KEEP_ADDED("keep an added znode (see --delete)"),
         KEEP_DELETED("leave deleted, because another session has deleted it or its parent since"),
+        KEEP_NEWER("leave deleted, because a newer znode has its name or that of its parent"),
+        SKIP_LATER("skip the later value of a znode that was deleted twice"),
         KEEP_EPHEMERAL("leave to a running session"),
         SKIP_EPHEMERAL("skip an ephemeral");
 
@@ -62,5 +66,27 @@ public record Step(Action action, Node wanted, Node live, long amount, boolean o
 
     String path() {
         return (wanted == null ? live : wanted).path();
+    }
+
+    /**
+     * How the wanted data and ACL differ from the present ones, as far as this step concerns them.
+     */
+    List<String> values() {
+        ZnodeValue present = Difference.valueOf(live);
+        ZnodeValue next = Difference.valueOf(wanted);
+        return switch (action) {
+            case SET_DATA -> ZnodeValue.dataDifference(path(), present, next);
+            case SET_ACL -> ZnodeValue.aclDifference(present, next);
+            case CLOSE_ACL -> ZnodeValue.aclDifference(null, next);
+            case CREATE, DELETE, KEEP_CHANGED, KEEP_NEWER, SKIP_LATER ->
+                    ZnodeValue.difference(path(), present, next);
+            case RAISE_SEQUENCE,
+                    KEEP_SEQUENCE,
+                    KEEP_ADDED,
+                    KEEP_DELETED,
+                    KEEP_EPHEMERAL,
+                    SKIP_EPHEMERAL ->
+                    List.of();
+        };
     }
 }

@@ -46,7 +46,9 @@ final class StepWriter implements Step.Visitor {
     private long bytes;
     private long written;
     private LongConsumer made = _ -> {};
-    private boolean skipsExisting;
+
+    /** Null if an existing znode is a failure. */
+    private Consumer<String> skipped;
 
     /** The last optional child that the server has refused. */
     private String refused = "";
@@ -57,9 +59,9 @@ final class StepWriter implements Step.Visitor {
         this.progress = progress;
     }
 
-    /** Goes on if another client has just created a znode, and warns of it. */
-    void skipExisting() {
-        skipsExisting = true;
+    /** Goes on if another client has just created a znode, and reports its path. */
+    void skipExisting(Consumer<String> skipped) {
+        this.skipped = skipped;
     }
 
     /** Tells the plan of each confirmed change. */
@@ -104,6 +106,8 @@ final class StepWriter implements Step.Visitor {
                     KEEP_CHANGED,
                     KEEP_ADDED,
                     KEEP_DELETED,
+                    KEEP_NEWER,
+                    SKIP_LATER,
                     KEEP_EPHEMERAL,
                     SKIP_EPHEMERAL -> {}
         }
@@ -209,9 +213,9 @@ final class StepWriter implements Step.Visitor {
             }
             refused = path;
             sent.removeIf(each -> each.path().equals(path));
-        } else if (skipsExisting && e.code() == ErrorCode.NODEEXISTS && !raisesSequence(path)) {
-            warnings.accept(
-                    path + " stays as another client has just created it (see --overwrite)");
+        } else if (skipped != null && e.code() == ErrorCode.NODEEXISTS && !raisesSequence(path)) {
+            warnings.accept(path + " stays as another client has just created it");
+            skipped.accept(path);
             sent.remove(e.index());
         } else {
             throw e;

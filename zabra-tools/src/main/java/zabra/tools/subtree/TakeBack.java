@@ -19,7 +19,7 @@ import zabra.tools.text.TreeOrder;
  * Takes back the changes of a mistake, and keeps those of other sessions. It reads three streams in
  * tree order: the tree before the mistake, the changes since then, and the live subtree.
  */
-public final class TakeBack implements Merge {
+public final class TakeBack implements PastMerge {
     /**
      * What the files say.
      *
@@ -41,6 +41,7 @@ public final class TakeBack implements Merge {
     private final MergeRules rules;
     private final Consumer<String> progress;
     private final ShownSteps shown = new ShownSteps();
+    private Leftovers leftovers = new Leftovers();
 
     public TakeBack(ZabraClient client, Past past, MergeRules rules, Consumer<String> progress) {
         this.client = client;
@@ -66,10 +67,15 @@ public final class TakeBack implements Merge {
         }
         StepWriter writer = new StepWriter(client, progress, warnings);
         if (!rules.overwrite()) {
-            writer.skipExisting();
+            writer.skipExisting(path -> leftovers.add(Leftovers.Reason.JUST_CREATED, path));
         }
         steps(shown.guard(writer), (_, _) -> {});
         writer.finish();
+    }
+
+    @Override
+    public Leftovers leftovers() {
+        return leftovers;
     }
 
     private interface Check {
@@ -77,7 +83,9 @@ public final class TakeBack implements Merge {
     }
 
     private void steps(Step.Visitor visitor, Check check) throws IOException, InterruptedException {
-        Reversal reversal = new Reversal(past.mistake(), rules, Rights.of(client), visitor);
+        leftovers = new Leftovers();
+        Reversal reversal =
+                new Reversal(past.mistake(), rules, Rights.of(client), visitor, leftovers);
         Histories histories = new Histories();
         SequencedMap<String, ZnodeHistory> ancestors = new LinkedHashMap<>();
         ZnodeHistory history = histories.next();
@@ -129,6 +137,9 @@ public final class TakeBack implements Merge {
         private SortedTree.Entry znode = znodes.next();
         private SortedChanges.Entry change = changes.next();
 
+        /** The highest znode around the current path whose name was given out again. */
+        private ZnodeHistory reused;
+
         Histories() throws IOException {}
 
         ZnodeHistory next() throws IOException {
@@ -146,9 +157,16 @@ public final class TakeBack implements Merge {
                 } else {
                     history = new ZnodeHistory(change.path(), null);
                 }
+                boolean isBelowReused = reused != null && Paths.isIn(history.path, reused.path);
+                if (isBelowReused) {
+                    history.inheritReuse(reused);
+                }
                 while (change != null && change.path().equals(history.path)) {
                     history.apply(change, past.mistake().selection().includes(change));
                     change = changes.next();
+                }
+                if (!isBelowReused && history.wasReused()) {
+                    reused = history;
                 }
                 if (!Node.isSystem(history.path)) {
                     return history;

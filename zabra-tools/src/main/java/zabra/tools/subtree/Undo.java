@@ -3,17 +3,19 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.function.Consumer;
 import zabra.client.ZabraClient;
+import zabra.tools.history.Habits;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 
 /** Puts a subtree of a past tree back. It changes only what its plan has shown. */
-public final class Undo implements Merge {
+public final class Undo implements PastMerge {
     private final ZabraClient client;
     private final PastTree<SortedTree> past;
     private final String root;
     private final MergeRules rules;
     private final Consumer<String> progress;
     private final ShownSteps shown = new ShownSteps();
+    private Leftovers leftovers = new Leftovers();
 
     public Undo(
             ZabraClient client,
@@ -41,9 +43,34 @@ public final class Undo implements Merge {
         writer.finish();
     }
 
+    @Override
+    public Leftovers leftovers() {
+        return leftovers;
+    }
+
+    private void countLeftover(Step step) {
+        if (step.action() == Step.Action.KEEP_CHANGED) {
+            boolean mayBeNew =
+                    Habits.isSequential(step.path()) && !step.wanted().hasDataOf(step.live());
+            leftovers.add(
+                    mayBeNew ? Leftovers.Reason.OTHER_SEQUENTIAL : Leftovers.Reason.OTHER_VALUE,
+                    step.path());
+        } else if (step.action() == Step.Action.KEEP_EPHEMERAL && step.wanted() != null) {
+            leftovers.add(Leftovers.Reason.NAME_IN_USE, step.path());
+        }
+    }
+
     private void steps(Step.Visitor visitor) throws IOException, InterruptedException {
         PastNodes subtree = PastNodes.ofExisting(past, root);
-        Planner planner = new Planner(rules, Rights.of(client), visitor);
+        leftovers = new Leftovers();
+        Planner planner =
+                new Planner(
+                        rules,
+                        Rights.of(client),
+                        step -> {
+                            countLeftover(step);
+                            visitor.visit(step);
+                        });
         client.sync(root).await();
         Ancestors.visit(client, subtree.ancestors(), planner::enter);
         Nodes.join(

@@ -49,8 +49,34 @@ final class ZnodeHistory {
     /** Whether another session has created the znode again with other data than it had. */
     private boolean replaced;
 
-    /** Whether that is because a new parent has given out this sequential name again. */
-    private boolean nameReused;
+    /**
+     * Whether the logged znode only shares its name with the deleted one: it is an ephemeral, or a
+     * new parent has given out the sequential name again.
+     */
+    boolean nameReused;
+
+    /** The zxids between which this path belonged to such znodes. */
+    private long reusedFrom = Long.MAX_VALUE;
+
+    private long reusedUntil = Long.MAX_VALUE;
+
+    /** The same for an ancestor. */
+    private long inheritedFrom = Long.MAX_VALUE;
+
+    private long inheritedUntil;
+
+    /**
+     * Another session's replacement for the znode, if the mistake has deleted that too; else null.
+     */
+    Node deletedLater;
+
+    /** Whether such a replacement only shared the name. */
+    boolean deletedUnrelated;
+
+    /** Whether the znode has been as {@link #before} at some time since the last own change. */
+    boolean returned;
+
+    private boolean ownCreate;
 
     private int sequence;
 
@@ -59,6 +85,16 @@ final class ZnodeHistory {
         this.path = path;
         replace(start);
         sequence = start == null ? 0 : start.sequence();
+    }
+
+    boolean wasReused() {
+        return reusedFrom != Long.MAX_VALUE;
+    }
+
+    /** Call it before the first change. The children of a new job are not those of the old job. */
+    void inheritReuse(ZnodeHistory ancestor) {
+        inheritedFrom = ancestor.reusedFrom;
+        inheritedUntil = ancestor.reusedUntil;
     }
 
     void apply(SortedChanges.Entry change, boolean own) {
@@ -75,9 +111,17 @@ final class ZnodeHistory {
         }
         switch (change.kind()) {
             case CREATE -> create(change, own);
-            case DELETE -> delete(own);
+            case DELETE -> delete(change, own);
             default -> set(change, own);
         }
+        returned = !own && (returned || (logged != null && !nameReused && isAsBefore(logged)));
+    }
+
+    /** Whether a znode has the old values of all that the own changes have written. */
+    boolean isAsBefore(Node node) {
+        return before != null
+                && (!dataTouched || node.hasDataOf(before))
+                && (!aclTouched || node.hasAclOf(before));
     }
 
     private void create(SortedChanges.Entry change, boolean own) {
@@ -85,8 +129,21 @@ final class ZnodeHistory {
         stat.ephemeralOwner = change.number();
         replace(Node.of(path, change.data(), change.acl(), stat));
         touched &= own || (without != null && !without.isEphemeral());
-        replaced = touched && without != null && !logged.hasDataOf(without);
-        nameReused = replaced && !own && Habits.isSequential(path);
+        boolean otherData = touched && without != null && !logged.hasDataOf(without);
+        nameReused =
+                touched
+                        && !own
+                        && (logged.isEphemeral()
+                                || change.numbered()
+                                || (otherData && Habits.isSequential(path))
+                                || (change.zxid() >= inheritedFrom
+                                        && change.zxid() < inheritedUntil));
+        replaced = otherData || nameReused;
+        ownCreate = own;
+        if (nameReused) {
+            reusedFrom = Math.min(reusedFrom, change.zxid());
+            reusedUntil = Long.MAX_VALUE;
+        }
         sequence = 0;
         if (!touched || without == null) {
             takenSequence = 0;
@@ -99,7 +156,14 @@ final class ZnodeHistory {
         ownAversion = own ? 0 : -1;
     }
 
-    private void delete(boolean own) {
+    private void delete(SortedChanges.Entry change, boolean own) {
+        if (own && replaced && !ownCreate && !logged.isEphemeral()) {
+            deletedLater = logged;
+            deletedUnrelated |= nameReused;
+        }
+        if (nameReused) {
+            reusedUntil = change.zxid();
+        }
         logged = null;
         if (own) {
             ownDelete = true;

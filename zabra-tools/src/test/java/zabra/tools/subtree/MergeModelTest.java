@@ -65,7 +65,11 @@ final class MergeModelTest {
         }
         // These need a read-only ACL or an accident: see UndoRestoreTest.
         assertThat(EnumSet.complementOf(EnumSet.copyOf(planned)))
-                .containsExactly(Step.Action.CLOSE_ACL, Step.Action.KEEP_DELETED);
+                .containsExactly(
+                        Step.Action.CLOSE_ACL,
+                        Step.Action.KEEP_DELETED,
+                        Step.Action.KEEP_NEWER,
+                        Step.Action.SKIP_LATER);
     }
 
     private final class Subtree {
