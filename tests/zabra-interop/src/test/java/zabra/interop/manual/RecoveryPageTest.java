@@ -3,6 +3,7 @@ package zabra.interop.manual;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLConnection;
@@ -29,7 +30,7 @@ import zabra.network.http.HttpClient;
 import zabra.protocol.Acl;
 import zabra.protocol.Zxid;
 
-/** Types the commands of recovery.md and backup.md. */
+/** Types the commands of undo.md, recovery.md and backup.md. */
 final class RecoveryPageTest extends ThreeServers {
     private static final String SUPER_USER =
             "DigestAuthenticationProvider.superDigest=super:"
@@ -73,8 +74,30 @@ final class RecoveryPageTest extends ThreeServers {
     }
 
     private String type(int sid, String label) throws Exception {
+        return type("recovery.md", sid, label);
+    }
+
+    private String type(String page, int sid, String label) throws Exception {
         return shell.type(
-                place(sid), variables + "exec <<<yes\n" + Shell.commands("recovery.md").get(label));
+                place(sid), variables + "exec <<<yes\n" + Shell.commands(page).get(label));
+    }
+
+    /**
+     * Compares an output with the page, which shows that of Zabra's servers. Returns the output.
+     */
+    private String shown(String page, String label, String output) throws IOException {
+        if (!zooKeeper) {
+            ShownOutput.of(page, label)
+                    .varying(
+                            "\\S+(?=/version-2|/saved-1)",
+                            "(?<=--epoch |--tree )\\w+",
+                            "(?m)^/\\S+(?= is )",
+                            "\\d+ transactions?",
+                            "(?<=of the last )[\\w ]+",
+                            "(?<=last complete ).*(?= ago)")
+                    .check(output);
+        }
+        return output;
     }
 
     private static String find(String pattern, String text) {
@@ -99,7 +122,7 @@ final class RecoveryPageTest extends ThreeServers {
 
     /** Types a block that ends with zabra undo. ZooKeeper has no local access. */
     private String undo(String label) throws Exception {
-        String block = Shell.commands("recovery.md").get(label).stripTrailing();
+        String block = Shell.commands("undo.md").get(label).stripTrailing();
         return shell.type(
                 place(1),
                 variables + "exec <<<yes\n" + block + (zooKeeper ? " --server $SERVER" : ""));
@@ -133,24 +156,22 @@ final class RecoveryPageTest extends ThreeServers {
             try (ZabraClient careless = client(1)) {
                 careless.deleteAll("/app").await();
             }
-            String refused = variables + "! " + Shell.commands("recovery.md").get("undo");
+            String refused = variables + "! " + Shell.commands("undo.md").get("undo");
             assertThat(shell.type(place(1), refused))
                     .contains(zooKeeper ? "ZooKeeper, or is stopped, add" : "nothing was changed");
             assertThat(client.exists("/app").await()).isEmpty();
-            String undone = undo("undo");
-            assertThat(undone).contains("deleted 83 znodes");
-            if (!zooKeeper) {
-                ShownOutput.of("recovery.md", "undo").varying("\\S+(?=/version-2)").check(undone);
-            }
+            assertThat(shown("undo.md", "undo", undo("undo"))).contains("deleted 83 znodes");
             assertThat(client.children("/app/queue").await().names()).hasSize(80);
             try (ZabraClient script = client(1)) {
                 script.set("/app/config", "bad".getBytes(UTF_8), -1).await();
             }
-            set("SESSION", find("session (\\w+) .* set data", type(1, "find")));
-            undo("session");
+            String history = shown("undo.md", "history", type("undo.md", 1, "history"));
+            set("SESSION", find("set /app/config .* by session (\\w+)", history));
+            assertThat(type("undo.md", 1, "find")).contains("set data");
+            shown("undo.md", "session", undo("session"));
             client.set("/app/config", "worse".getBytes(UTF_8), 2).await();
-            assertThat(undo("change")).contains("data 'good' -> 'worse'", "\"data\":\"good\"");
-            type(1, "copy");
+            assertThat(undo("change")).contains("- good", "+ worse");
+            type("undo.md", 1, "copy");
             client.sync("/").await();
             assertThat(client.get("/copy/config").await().data()).asString(UTF_8).isEqualTo("good");
         }
@@ -171,7 +192,8 @@ final class RecoveryPageTest extends ThreeServers {
         String back = restoreAMoment();
         try (ZabraClient old = client(1)) {
             old.create("/restored", null).await();
-            assertThat(printed("--back", type(2, "back"))).isEqualTo(back);
+            assertThat(printed("--back", shown("recovery.md", "back", type(2, "back"))))
+                    .isEqualTo(back);
             stopAll();
             onEach(back, 1, 2, 3);
             run(1, 2, 3);
@@ -189,9 +211,9 @@ final class RecoveryPageTest extends ThreeServers {
         String back;
         try (ZabraClient old = client(1)) {
             old.create("/later", null).await();
-            String command = printed("--tree", type(1, "moment"));
+            String command = printed("--tree", shown("recovery.md", "moment", type(1, "moment")));
             stopAll();
-            back = printed("--back", onEach(command, 1, 2, 3));
+            back = printed("--back", shown("recovery.md", "restored", onEach(command, 1, 2, 3)));
             run(1, 2, 3);
             Await.until(
                     "the session has expired", TIMEOUT, () -> old.state() == SessionState.EXPIRED);
@@ -199,6 +221,7 @@ final class RecoveryPageTest extends ThreeServers {
         for (int sid = 1; sid <= 3; sid++) {
             assertThat(names(sid)).containsExactlyInAnyOrder("zookeeper", "app");
         }
+        shown("recovery.md", "compare", type(1, "compare"));
         return back;
     }
 
@@ -218,7 +241,7 @@ final class RecoveryPageTest extends ThreeServers {
         assertThat(shell.type(place(1), "! zabra rescue zoo.cfg --yes"))
                 .contains("server 2 still runs");
         stopAll();
-        String rescued = type(1, "rescue");
+        String rescued = shown("recovery.md", "rescue", type(1, "rescue"));
         assertThat(rescued).contains("is lost", "saved-1");
         // The old members return first, and elect their own leader.
         run(2, 3);
@@ -259,7 +282,8 @@ final class RecoveryPageTest extends ThreeServers {
                                 .orElseThrow()
                                 .text()
                                 .matches("(?s).*\nbackup_age_seconds \\d.*"));
-        assertThat(shell.type(place(1), variables + Shell.commands("backup.md").get("verify")))
+        shown("backup.md", "archive", type("backup.md", 1, "archive"));
+        assertThat(shown("backup.md", "verify", type("backup.md", 1, "verify")))
                 .contains("is good");
         stopAll();
         for (int sid = 1; sid <= 3; sid++) {
