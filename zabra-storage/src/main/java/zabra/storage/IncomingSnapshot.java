@@ -62,6 +62,7 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
     // Only the tasks use these fields.
     private final Adler32 adler = new Adler32();
     private DiskFile file;
+    private long fileBytes;
     private OutputStream out = OutputStream.nullOutputStream();
 
     IncomingSnapshot(Disk disk, String name, Object tree, Executor writer, Consumer<String> log) {
@@ -82,6 +83,7 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
         StateOutput header = new StateOutput(out, adler);
         SnapshotWriter.putHeader(header);
         header.drain();
+        fileBytes = header.written();
     }
 
     String name() {
@@ -108,6 +110,7 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
         enqueue(() -> {
             LogFormat.update(adler, bytes, 0, length);
             out.write(bytes, 0, length);
+            fileBytes += length;
         });
         writes.add(new Write(bytes, lastTask));
         used = 0;
@@ -176,13 +179,14 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
         try {
             lastTask.join();
         } catch (CompletionException e) {
-            switch (e.getCause()) {
-                // The server stops.
-                case RejectedExecutionException _ -> failed = true;
-                case Error cause -> throw cause;
-                case RuntimeException cause -> throw cause;
-                default -> throw e;
+            if (e.getCause() instanceof Error cause) {
+                throw cause;
             }
+            if (!(e.getCause() instanceof RejectedExecutionException)) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
+            // The server stops.
+            failed = true;
         }
     }
 
@@ -205,6 +209,10 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
     private void enqueue(DiskTask task) {
         append(() -> {
             if (!failed && !discarded) {
+                // A write behind the end would hide that somebody has truncated the file.
+                if (file != null && file.size() != fileBytes) {
+                    throw new IOException("another program has changed " + disk.describe(name));
+                }
                 task.run();
             }
         });

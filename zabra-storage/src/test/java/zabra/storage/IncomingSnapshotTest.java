@@ -120,7 +120,8 @@ class IncomingSnapshotTest {
 
     @Test
     void theTreeIsWrittenIfTheFileFailsOrIsDeleted() throws IOException {
-        for (int operations = 0; operations < 6; operations++) {
+        // Create, header, body, trailer and sync.
+        for (int operations = 0; operations < 5; operations++) {
             resetToOldState();
             disk.failOnceAfter(operations);
             receive(SMALL);
@@ -186,5 +187,15 @@ class IncomingSnapshotTest {
         assertThat(disk.operations()).isZero();
         install(LARGE);
         assertOnlyFileHas(LARGE, true);
+    }
+
+    @Test
+    void aTruncatedFileIsNotInstalled() throws IOException {
+        receive(SMALL);
+        try (DiskFile file = disk.open(disk.list().getFirst())) {
+            file.truncate(0);
+        }
+        install(SMALL);
+        assertOnlyFileHas(SMALL, true);
     }
 }
