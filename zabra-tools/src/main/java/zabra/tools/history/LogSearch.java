@@ -61,7 +61,11 @@ public final class LogSearch {
         }
         reached = txn.zxid();
         if (first == null && !following && filter.since().isAfter(txn)) {
-            Change.of(txn).forEach(skipped);
+            // Before the first moment, the walk jumps from one series to the next without a
+            // warning.
+            if (source.histories().size() == 1) {
+                Change.of(txn).forEach(skipped);
+            }
             return true;
         }
         first = first == null ? txn : first;

@@ -41,19 +41,18 @@ final class ValueTrailTest {
         for (String name : files) {
             Files.delete(server.file(name));
         }
-        List<ZnodeValue> found = new ArrayList<>();
         try (Source source = Source.open(home.toString(), null, home)) {
-            LogFilter filter =
-                    new LogFilter(
-                            "/1"::equals,
-                            LogFilter.BEGINNING,
-                            Moment.END,
-                            Set.of(),
-                            Set.of(Change.Kind.SET));
-            new ValueTrail(source, "/1", new Replay(false, _ -> {}, _ -> {}), Scratch.in(home))
-                    .search(filter, change -> found.add(change.before()))
-                    .search();
+            return oldValues(source, LogFilter.BEGINNING);
         }
+    }
+
+    private List<String> oldValues(Source source, Moment since) throws IOException {
+        List<ZnodeValue> found = new ArrayList<>();
+        LogFilter filter =
+                new LogFilter("/1"::equals, since, Moment.END, Set.of(), Set.of(Change.Kind.SET));
+        new ValueTrail(source, "/1", new Replay(false, _ -> {}, _ -> {}), Scratch.in(home))
+                .search(filter, change -> found.add(change.before()))
+                .search();
         return found.stream()
                 .map(value ->
                         value == null ? "unknown" : new String(value.data().toByteArray(), UTF_8))
@@ -75,5 +74,16 @@ final class ValueTrailTest {
     void aValueFromBeforeAllFilesIsUnknown() throws IOException {
         assertThat(oldValuesWithout("snapshot.0", "log.1"))
                 .containsExactly("unknown", "v2", "v3", "v4");
+    }
+
+    @Test
+    void theEndOfAnOlderSeriesIsNotTheOldValue() throws IOException {
+        server.commit(5, 5);
+        server.apply(6, set(6));
+        try (Source source = Source.open(home.toString(), null, home);
+                Source older = Source.ofLogs(List.of(server.file("log.1")))) {
+            source.histories().addAll(older.histories());
+            assertThat(oldValues(source, new Moment(Moment.Kind.ZXID, 6))).containsExactly("v5");
+        }
     }
 }
