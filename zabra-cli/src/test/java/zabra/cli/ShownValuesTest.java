@@ -79,8 +79,9 @@ final class ShownValuesTest extends UndoFixture {
                         .replaceFirst("(?s).*zabra (diff [^\n]*).*", "$1")
                         .replace("zoo.cfg", "~/zoo.cfg");
         create(app, "/added");
+        app.set("/zookeeper/quota", new byte[1], -1).await();
         delete(app, "/lock");
-        assertThat(run(0, diff).err()).contains("The tree has all");
+        assertThat(run(0, diff).err()).contains("The tree has all", "and /zookeeper");
         delete(app, "/gone");
         set(app, "/changed", "new");
         assertThat(run(0, diff).out().lines())

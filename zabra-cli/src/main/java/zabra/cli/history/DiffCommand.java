@@ -107,7 +107,7 @@ public final class DiffCommand extends Subcommand {
         return count == 0
                 ? "The tree has all that the saved copy has at or below "
                         + path
-                        + ", not counting ephemerals."
+                        + ", not counting ephemerals and /zookeeper."
                 : "Znodes of the saved copy that the tree lacks (-) or has with other values (~): "
                         + count
                         + ". Clients may have deleted or changed them since.";
