@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -13,29 +14,46 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
 import zabra.json.JsonReader;
+import zabra.peer.port.Clock;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
 import zabra.tools.dev.FreePorts;
 import zabra.tools.subtree.Export;
 
 /** The console exports what the command exports, or fails. */
 @Tag("slow")
-final class ConsoleExportTest {
+final class ConsoleExportTest implements Clock {
     @TempDir Path directory;
     private ZabraServer server;
     private ZabraClient client;
     private ConsoleCaller page;
+    private final Clock system = ServerEnvironment.system().clock();
+    private volatile long skippedMillis;
+
+    @Override
+    public long wallMillis() {
+        return system.wallMillis();
+    }
+
+    @Override
+    public long monotonicMillis() {
+        return system.monotonicMillis() + skippedMillis;
+    }
 
     @BeforeEach
     void start() throws Exception {
         server =
                 TestServer.start(
+                        ServerEnvironment.system().withClock(this),
                         directory,
+                        "jute.maxbuffer=2000000",
                         "preAllocSize=0",
                         "admin.enableServer=false",
                         "console.port=" + FreePorts.find("127.0.0.1", 1, List.of()).getFirst());
@@ -138,5 +156,71 @@ final class ConsoleExportTest {
         assertThat(finish(first)).contains("\"end\"");
         page = otherPage;
         assertThat(begin("/app").get("ticket")).isNotNull();
+    }
+
+    @Test
+    @Timeout(60)
+    void forgetsAnExportThatNoPageContinues() throws Exception {
+        ConsoleCaller firstPage = page;
+        Map<?, ?> first = begin("/app");
+        page = new ConsoleCaller(server.consolePort());
+        page.logIn("digest", "ann", "secret");
+        begin("/app");
+        client.close();
+        skippedMillis = 31_000;
+        page.logIn("digest", "bob", "secret");
+        // The console's timer frees the places.
+        while (!begin("/app").containsKey("data")) {
+            assertThat(Thread.interrupted()).as("timed out").isFalse();
+        }
+        page = firstPage;
+        assertThat(next(first).get("error")).isEqualTo("EXPORT_ENDED");
+    }
+
+    @Test
+    void refusesAZnodeAboveOneMebibyte() throws Exception {
+        client.create("/app/z", "x".repeat(1 << 20).getBytes(UTF_8)).await();
+        assertThat(finish(begin("/app"))).contains("\"end\"");
+        client.set("/app/z", new byte[(1 << 20) + 1], -1).await();
+        assertThat(finish(begin("/app")))
+                .contains("stopped at /app/z. It is too large")
+                .doesNotContain("\"end\"");
+    }
+
+    @Test
+    void refusesChildrenWhosePathsTakeTooMuchMemory() throws Exception {
+        for (int i = 0; i < 45; i++) {
+            client.create("/app/a/" + "n".repeat(100_000) + i, null).await();
+        }
+        assertThat(finish(begin("/app")))
+                .contains("stopped at /app/a. It has too many children")
+                .doesNotContain("\"end\"");
+    }
+
+    @Test
+    void followsAccessRulesThatBeginDuringAnExport(@TempDir Path files) throws Exception {
+        client.create("/app/z", "private".getBytes(UTF_8)).await();
+        Map<?, ?> first = begin("/app");
+        Path config = Files.writeString(files.resolve("zoo.cfg"), "dataDir=" + directory);
+        Path rules =
+                Files.writeString(
+                        files.resolve("rules"),
+                        """
+                        protect /app/z
+                        [everybody]
+                        client world:anyone
+                        subtree /app/z write admin
+                        [bob]
+                        client digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=
+                        subtree /app/z read
+                        """);
+        Run apply = Run.of("access", "apply", rules.toString(), config.toString());
+        assertThat(apply.code()).as("%s", apply).isZero();
+        for (String file : List.of(finish(first), finish(begin("/")), finish(begin("/app/z")))) {
+            assertThat(file).contains("stopped at /app/z.").doesNotContain("private", "\"end\"");
+        }
+        assertThat(finish(begin("/app/a"))).contains("\"end\"");
+        page.logIn("digest", "bob", "secret");
+        assertThat(finish(begin("/app"))).contains("private", "\"end\"");
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.network.client.ClientPortOptions;
+import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
@@ -20,6 +21,11 @@ public final class TestServer {
      */
     public static ZabraServer start(Path dataDir, String... settings)
             throws IOException, ConfigException {
+        return start(ServerEnvironment.system(), dataDir, settings);
+    }
+
+    static ZabraServer start(ServerEnvironment environment, Path dataDir, String... settings)
+            throws IOException, ConfigException {
         List<String> lines = new ArrayList<>(List.of("dataDir=" + dataDir));
         lines.addAll(List.of(settings));
         var config =
@@ -29,6 +35,6 @@ public final class TestServer {
                         .withClientPort(
                                 new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
         config.dirs().create();
-        return ZabraServer.start(config);
+        return ZabraServer.start(config, environment);
     }
 }
