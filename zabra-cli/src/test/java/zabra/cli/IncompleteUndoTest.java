@@ -124,4 +124,44 @@ final class IncompleteUndoTest extends UndoFixture {
         undo(0, "");
         assertThat(data("/config")).isEqualTo("newer");
     }
+
+    @Test
+    void aZnodeThatWasReplacedTwiceIsNotBack() throws Exception {
+        create(app, "", "/config");
+        set(app, "/config", "tuned");
+        String moment = Zxid.toString(app.get(root + "/config").await().stat().mzxid());
+        ZabraClient operator = server.connect();
+        delete(operator, "/config");
+        create(app, "/config");
+        delete(app, "/config");
+        create(app, "/config");
+        String accident = "--accident " + Zxid.toString(operator.sessionId());
+        incomplete(1, accident);
+        run(0, "undo @/config ~/zoo.cfg --yes --overwrite --at " + moment);
+        assertThat(data("/config")).isEqualTo("tuned");
+        undo(0, accident);
+    }
+
+    @Test
+    void aJobWhoseReplacementWasFinishedIsNotBack() throws Exception {
+        String job = queue(1, "old")[0];
+        ZabraClient script = server.connect();
+        delete(script, job, "");
+        create(script, "", job);
+        delete(app, job);
+        incomplete(1, "--session " + Zxid.toString(script.sessionId()));
+    }
+
+    @Test
+    void anEphemeralOfTheMistakeDoesNotReplaceALastingZnode() throws Exception {
+        create(app, "", "/a");
+        ZabraClient script = server.connect();
+        delete(script, "/a");
+        script.create(root + "/a", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+        String session = "--session " + Zxid.toString(script.sessionId());
+        incomplete(1, session);
+        script.close();
+        undo(0, session);
+        assertThat(data("/a")).isEqualTo("/a");
+    }
 }

@@ -24,7 +24,7 @@ public final class Leftovers {
                         + " values with --values."),
         DELETED_AGAIN(
                 "Znodes that another session has deleted again",
-                "To bring them back, add that session to --accident, or use --at."),
+                "To bring one back, undo only its path, with --at."),
         HAS_CHILDREN(
                 "Znodes that stay, because other sessions have children in them",
                 "To delete those children too, add --delete. Ephemerals always stay."),

@@ -82,6 +82,12 @@ final class Reversal {
         if (history.deletedUnrelated) {
             leftovers.add(Leftovers.Reason.DELETED_TWICE, history.path);
         }
+        // A flag that the application creates and deletes all the time is no loss, but a job is.
+        if (history.displaced != null
+                && (Habits.isSequential(history.path)
+                        || !mistake.isConsumed().test(history.path))) {
+            leftovers.add(Leftovers.Reason.DELETED_AGAIN, history.path);
+        }
         if (wasTaken && !history.without.isEphemeral() && isNameInUse(history, live)) {
             enterNewer(history, live);
         } else if (live == null
@@ -93,7 +99,9 @@ final class Reversal {
             // A znode that the log has, and the server does not, was deleted a moment ago.
             if (history.lost || (wasTaken && !history.without.isEphemeral())) {
                 steps.visit(new Step(Action.KEEP_DELETED, history.lasting, null, 0));
-                if (!history.returned && !mistake.isConsumed().test(history.path)) {
+                if (history.displaced == null
+                        && !history.returned
+                        && !mistake.isConsumed().test(history.path)) {
                     leftovers.add(Leftovers.Reason.DELETED_AGAIN, history.path);
                 }
             }
@@ -112,14 +120,16 @@ final class Reversal {
     }
 
     private boolean isNameInUse(ZnodeHistory history, Node live) {
-        if (history.nameReused || isIn(history.path, inUse)) {
+        if (history.nameReused
+                || isIn(history.path, inUse)
+                || (live != null && live.isEphemeral())) {
             return true;
         }
         // A busy application is ahead of the files.
         return history.logged == null
                 && live != null
-                && (live.isEphemeral()
-                        || (Habits.isSequential(history.path) && !live.hasDataOf(history.without)));
+                && Habits.isSequential(history.path)
+                && !live.hasDataOf(history.without);
     }
 
     /** No option overwrites the newer znode: that would only exchange one lost job for another. */

@@ -76,6 +76,12 @@ final class ZnodeHistory {
     /** Whether the znode has been as {@link #before} at some time since the last own change. */
     boolean returned;
 
+    /**
+     * The znode of an own delete, if another session has deleted a replacement with other data, and
+     * the old data has not returned since; else null.
+     */
+    Node displaced;
+
     private boolean ownCreate;
 
     private int sequence;
@@ -115,6 +121,9 @@ final class ZnodeHistory {
             default -> set(change, own);
         }
         returned = !own && (returned || (logged != null && !nameReused && isAsBefore(logged)));
+        if (displaced != null && logged != null && logged.hasDataOf(displaced)) {
+            displaced = null;
+        }
     }
 
     /** Whether a znode has the old values of all that the own changes have written. */
@@ -173,6 +182,9 @@ final class ZnodeHistory {
             touched = without != null;
         } else if (!nameReused) {
             lost = touched && without != null && !without.isEphemeral();
+            if (lost && replaced && !returned) {
+                displaced = without;
+            }
             ownDelete = false;
             touched = false;
         }
