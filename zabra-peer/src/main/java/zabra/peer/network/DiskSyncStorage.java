@@ -101,7 +101,7 @@ public final class DiskSyncStorage implements SyncStorage {
     public ReceivedState readState(long zxid, InputStream in, Executor writer) throws IOException {
         DataTree tree = trees.get();
         long length =
-                files.receive(zxid, in, tree, tree.load(zxid), znodeBytesMax, writer, LOG::info);
+                files.receive(zxid, in, tree, tree.load(zxid), znodeBytesMax, writer, LOG::debug);
         return new ReceivedState(tree, length);
     }
 
