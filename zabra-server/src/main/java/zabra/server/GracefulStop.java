@@ -97,8 +97,8 @@ final class GracefulStop {
             step.get(config.sessions().tickMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             LOG.info(
-                    "Stopping without handing over leadership, because no follower was ready in"
-                            + " time");
+                    "Stopping without an orderly exit from the ensemble, because it took more than"
+                            + " a tick. If this server leads, the others elect a new leader");
         } catch (ExecutionException e) {
             throw new IllegalStateException("resigning failed", e);
         }

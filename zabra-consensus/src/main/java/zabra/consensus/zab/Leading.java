@@ -148,7 +148,12 @@ final class Leading implements Phase, Leader {
     public void closed(Link link) {
         LearnerState learner = learners.remove(link);
         if (learner != null) {
-            gone(learner, "connection closed", learner.stage() != LearnerState.Stage.SERVING);
+            // A voter without data copies the state as an observer, and then connects as a
+            // follower.
+            boolean expected =
+                    learner.stage() != LearnerState.Stage.SERVING
+                            || (member.roster().isVoter(learner.sid()) && !learner.isVoter());
+            gone(learner, "connection closed", expected);
         }
     }
 

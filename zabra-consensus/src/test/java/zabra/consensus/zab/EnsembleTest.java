@@ -74,6 +74,7 @@ final class EnsembleTest {
         Ensemble.Server lost = ensemble.startEmpty(2);
         ensemble.run(3_000);
         assertThat(lost.roles).contains(Role.OBSERVING);
+        assertThat(ensemble.leader().lost).extracting(LostLearner::expected).containsOnly(true);
         assertThat(lost.admitted).isTrue();
         assertThat(lost.serving).isTrue();
         assertThat(lost.zab.role()).isEqualTo(Role.FOLLOWING);
