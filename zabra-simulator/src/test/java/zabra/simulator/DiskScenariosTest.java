@@ -67,6 +67,29 @@ final class DiskScenariosTest {
         ensemble.complete(ensemble.serving().connect(second).get("/a", false));
     }
 
+    /** A new connection repeats the last vote. Here that vote is from before the first write. */
+    @Test
+    void anEmptyServerDoesNotVoteBecauseOfVotesFromTheFirstElection() {
+        Machine leader = ensemble.leader();
+        Machine emptied = ensemble.follower(0);
+        Machine lagging = ensemble.follower(1);
+        ensemble.delay(lagging, QuorumMessage.Proposal.class);
+        ensemble.complete(client.create("/b"));
+        emptied.replaceDisk();
+        int joins = ensemble.sent(QuorumMessage.LeaderInfo.class).size();
+        ensemble.start(emptied);
+        ensemble.await(
+                "the empty server joins",
+                () -> ensemble.sent(QuorumMessage.LeaderInfo.class).size() > joins);
+        leader.kill();
+        ensemble.breakDelayedLink(lagging);
+
+        ensemble.run(30_000);
+        assertThat(ensemble.machines()).noneMatch(Machine::isServing);
+        ensemble.start(leader);
+        ensemble.complete(ensemble.serving().connect(emptied).get("/b", false));
+    }
+
     @Test
     void aLeaderWhoseDiskIsBehindProposesNothingUntilItCatchesUp() {
         ensemble.leader().hangDisk(300_000);

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import zabra.consensus.quorum.Quorums;
 import zabra.consensus.quorum.Roster;
 import zabra.protocol.quorum.Notification;
@@ -173,7 +174,7 @@ public final class Election {
         state = role;
         reminders.clear();
         if (appointed) {
-            sendToVoters(notification());
+            forOtherVoters(this::tell);
         }
         appointed = false;
     }
@@ -207,7 +208,7 @@ public final class Election {
 
     /** Asks all voters what they do. ZooKeeper and older releases do not answer. */
     public void query() {
-        sendToVoters(notification().asQuery());
+        forOtherVoters(voter -> effects.send(voter, notification(vote.round()).asQuery()));
     }
 
     /** Elections do not wait for that voter until it is heard again. */
@@ -248,6 +249,9 @@ public final class Election {
         resending.heard(from, nowMillis);
         if (mute) {
             empty.heard(from, ballot);
+            if (empty.needsSecondVote(from)) {
+                tell(from);
+            }
             reckonEmpty();
         }
         if (looks && ballot.vote().round() < vote.round()) {
@@ -376,6 +380,7 @@ public final class Election {
         reminders.remove(other);
         if (reachable) {
             unreachable.remove(other);
+            empty.connected(other);
             if (isLooking() && isCandidate(other) && other != sid) {
                 tell(other);
             }
@@ -483,29 +488,26 @@ public final class Election {
 
     private void broadcast(long nowMillis) {
         resending.sent(nowMillis);
-        sendToVoters(notification());
+        forOtherVoters(this::tell);
     }
 
-    private void sendToVoters(Notification notification) {
+    private void forOtherVoters(LongConsumer action) {
         for (long voter : roster.electorate().voters()) {
             if (voter != sid) {
-                effects.send(voter, notification);
+                action.accept(voter);
             }
         }
     }
 
     private void tell(long to) {
-        effects.send(to, notification());
+        // Every server answers a vote of an earlier round at once, also ZooKeeper.
+        boolean needsAnswer = isElecting() && empty.needsSecondVote(to);
+        effects.send(to, notification(needsAnswer ? 0 : vote.round()));
     }
 
-    private Notification notification() {
+    private Notification notification(long inRound) {
         return Notification.of(
-                        state,
-                        vote.leader(),
-                        vote.zxid(),
-                        vote.round(),
-                        vote.peerEpoch(),
-                        roster.text())
+                        state, vote.leader(), vote.zxid(), inRound, vote.peerEpoch(), roster.text())
                 .withProposed(roster.proposedText());
     }
 }

@@ -97,6 +97,15 @@ final class Voting {
         }
     }
 
+    /** The election connection to that server has opened or closed. */
+    void reachable(long sid, boolean reachable) {
+        if (reachable && member.history().mayBegin()) {
+            // The kept vote would pass for the first vote of the new connection.
+            early.remove(sid);
+        }
+        election.reachable(sid, reachable, member.now());
+    }
+
     /** Tells a voter that does not follow this leader about it. */
     void remind(long voter) {
         election.remindAgain(voter);

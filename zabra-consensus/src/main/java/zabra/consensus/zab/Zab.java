@@ -118,7 +118,7 @@ public final class Zab implements Consensus {
      * it. Unknown servers count as reachable.
      */
     public void onReachable(long sid, boolean reachable) {
-        election.reachable(sid, reachable, pace.now());
+        roles.voting().reachable(sid, reachable);
         roles.takeDecision();
     }
 

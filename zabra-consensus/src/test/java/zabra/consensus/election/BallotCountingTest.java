@@ -42,7 +42,9 @@ final class BallotCountingTest implements Election.Effects {
     }
 
     private void hasNothing(long from) {
-        election.receive(from, Notification.of(LOOKING, from, 0, 1, 0, ""), 0);
+        Notification vote = Notification.of(LOOKING, from, 0, 1, 0, "");
+        election.receive(from, vote, 0);
+        election.receive(from, vote, 0);
     }
 
     @Test

@@ -329,9 +329,9 @@ class ElectionTest {
     @Test
     void whoHasNothingHearsThatNobodyHasOnceAllHaveSaidSo() {
         Server server = Server.looking(3, -1, 0);
-        server.hear(1, looking(1, -1, 1, 0));
+        hearTwice(server, 1, looking(1, -1, 1, 0));
         assertThat(server.beginnings).isZero();
-        server.hear(2, looking(2, 0, 9, 0));
+        hearTwice(server, 2, looking(2, 0, 9, 0));
         assertThat(server.beginnings).isEqualTo(1);
         assertThat(server.decided).isEmpty();
     }
@@ -339,16 +339,38 @@ class ElectionTest {
     @Test
     void oneThatHasSomethingKeepsTheOthersFromBeginning() {
         Server server = Server.looking(3, -1, 0);
-        server.hear(1, looking(1, -1, 1, 0));
-        server.hear(2, looking(2, 7, 1, 1));
+        hearTwice(server, 1, looking(1, -1, 1, 0));
+        hearTwice(server, 2, looking(2, 7, 1, 1));
         // It has nothing, but was in an ensemble that may have had something.
-        server.hear(2, looking(2, 0, 1, 1));
-        server.hear(2, says(PeerState.FOLLOWING, 2, 0, 1, 0));
+        hearTwice(server, 2, looking(2, 0, 1, 1));
+        hearTwice(server, 2, says(PeerState.FOLLOWING, 2, 0, 1, 0));
         assertThat(server.beginnings).isZero();
         Server voter = Server.looking(3, 0, 0);
-        voter.hear(1, looking(1, -1, 1, 0));
-        voter.hear(2, looking(2, -1, 1, 0));
+        hearTwice(voter, 1, looking(1, -1, 1, 0));
+        hearTwice(voter, 2, looking(2, -1, 1, 0));
         assertThat(voter.beginnings).isZero();
+    }
+
+    @Test
+    void anEmptyServerAsksAgainAfterTheFirstVoteOfEachConnection() {
+        Server server = Server.looking(3, -1, 0);
+        hearTwice(server, 1, looking(1, -1, 1, 0));
+        for (int connection = 0; connection < 2; connection++) {
+            server.election.reachable(2, true, server.now);
+            server.takeSent();
+            server.hear(2, looking(2, 0, 1, 0));
+            assertThat(server.takeSent()).containsExactly(new Sent(2, looking(3, -1, 0, 0)));
+        }
+        assertThat(server.beginnings).isZero();
+
+        server.hear(2, looking(2, 0, 1, 0));
+        assertThat(server.beginnings).isEqualTo(1);
+        assertThat(server.takeSent()).isEmpty();
+    }
+
+    private static void hearTwice(Server server, long from, Notification vote) {
+        server.hear(from, vote);
+        server.hear(from, vote);
     }
 
     @Test

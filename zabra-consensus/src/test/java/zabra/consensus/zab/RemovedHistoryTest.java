@@ -190,7 +190,7 @@ final class RemovedHistoryTest {
     void anEmptyServerBeginsAnEnsembleOnlyIfItMay(boolean mayBegin) {
         server = new Recorder(1, new ZabState(-1, 0, 0, 0, mayBegin));
         server.zab.start();
-        for (long other = 2; other <= 3; other++) {
+        for (long other : new long[] {2, 3, 2, 3}) {
             server.zab.onVote(
                     other,
                     Notification.of(PeerState.LOOKING, other, Election.NO_DATABASE, 1, 0, ""));

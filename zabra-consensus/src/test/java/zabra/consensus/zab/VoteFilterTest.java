@@ -177,8 +177,9 @@ final class VoteFilterTest {
         assertThat(server.lastVote.zxid()).isEqualTo(Election.NO_DATABASE);
         assertThat(server.lastVote.peerEpoch()).isEqualTo(why == Abstention.EMPTY ? 0 : 1);
 
-        vote(2, PeerState.LOOKING, 2, Election.NO_DATABASE, 0);
-        vote(3, PeerState.LOOKING, 3, Election.NO_DATABASE, 0);
+        for (long other : new long[] {2, 3, 2, 3}) {
+            vote(other, PeerState.LOOKING, other, Election.NO_DATABASE, 0);
+        }
         assertThat(server.asked().contains("admit")).isEqualTo(why == Abstention.EMPTY);
     }
 

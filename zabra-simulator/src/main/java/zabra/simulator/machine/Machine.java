@@ -318,7 +318,7 @@ public final class Machine {
     }
 
     /**
-     * The machine gets an empty disk, and {@code db.autocreate=false} from now on. So its server
+     * The machine gets an empty disk, and {@code db.autocreate=agreed} from now on. So its server
      * does not vote until it has copied the data of the others.
      */
     public void replaceDisk() {

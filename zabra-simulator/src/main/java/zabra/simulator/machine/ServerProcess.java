@@ -238,7 +238,7 @@ final class ServerProcess {
                 tree.lastZxid(),
                 found.epochs().accepted(),
                 found.epochs().current(),
-                false,
+                true,
                 memberships.proposed(),
                 ExclusionFile.read(data),
                 found.abstention());
