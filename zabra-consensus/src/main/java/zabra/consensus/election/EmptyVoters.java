@@ -37,7 +37,9 @@ final class EmptyVoters {
         boolean first = heard.add(from);
         empty.remove(from);
         unconfirmed.remove(from);
-        if (ballot.state() == PeerState.LOOKING && vote.zxid() <= 0 && vote.peerEpoch() <= 0) {
+        // A server that takes itself for an observer names the lowest zxid, whatever data it has.
+        boolean noZxid = vote.zxid() <= 0 && vote.zxid() != Long.MIN_VALUE;
+        if (ballot.state() == PeerState.LOOKING && noZxid && vote.peerEpoch() <= 0) {
             (first ? unconfirmed : empty).add(from);
         }
     }

@@ -344,6 +344,7 @@ class ElectionTest {
         // It has nothing, but was in an ensemble that may have had something.
         hearTwice(server, 2, looking(2, 0, 1, 1));
         hearTwice(server, 2, says(PeerState.FOLLOWING, 2, 0, 1, 0));
+        hearTwice(server, 2, looking(Long.MIN_VALUE, Long.MIN_VALUE, 1, Long.MIN_VALUE));
         assertThat(server.beginnings).isZero();
         Server voter = Server.looking(3, 0, 0);
         hearTwice(voter, 1, looking(1, -1, 1, 0));
