@@ -100,6 +100,19 @@ final class NextRestartTest {
     }
 
     @Test
+    void aRefusedLineIsUnknownOnlyWhileTheFlagsHaveChanged() throws Exception {
+        try (var _ = start()) {
+            Path flags = Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Da=b\n");
+            Files.write(file, List.of("tickTime=hunter2"), StandardOpenOption.APPEND);
+            assertThat(awaitStatus("refused with the old JVM flags"))
+                    .contains("restart-unknown")
+                    .doesNotContain(GOOD, "restart-fails", "hunter2");
+            Files.delete(flags);
+            awaitStatus("restart-fails");
+        }
+    }
+
+    @Test
     void theCheckOfAMistypedDirectoryDoesNotCreateIt() throws Exception {
         Path typo = home.resolve("typo");
         assertThat(statusAfter("dataLogDir=" + typo, "restart-fails")).contains("moves dataLogDir");

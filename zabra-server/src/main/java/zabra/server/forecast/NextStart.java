@@ -112,8 +112,7 @@ public final class NextStart {
         try {
             return tryStart();
         } catch (ConfigException e) {
-            // Strangers may see a finding, and a wrong line may have a password.
-            String place = e.problems().getFirst().replaceFirst("(?s)(=|: unknown key).*", "");
+            String place = place(e);
             if (place.contains("myid file")
                     && !place.contains(running.dirs().data().resolve("myid").toString())) {
                 return fails(
@@ -128,6 +127,11 @@ public final class NextStart {
         } catch (IOException | StorageException e) {
             return fails(FailureText.of(e), "Correct that before the server stops.");
         }
+    }
+
+    /** Strangers may see a finding, and a wrong line may have a password. */
+    private static String place(ConfigException e) {
+        return e.problems().getFirst().replaceFirst("(?s)(=|: unknown key).*", "");
     }
 
     private static List<Finding> fails(String why, String remedy) {
@@ -151,13 +155,17 @@ public final class NextStart {
         Set<String> changed = new TreeSet<>();
         Set<String> live = new TreeSet<>();
         if (source.filter(ConfigSource::isRepeatable).isPresent()) {
-            LoadedConfig loaded = source.get().readAgain();
-            next = loaded.config();
-            for (KeyChange change : new ConfigChange(present.get(), loaded).changes()) {
-                changed.add(change.key());
-                if (change.state().equals(KeyChange.APPLIED)) {
-                    live.add(change.key());
+            try {
+                LoadedConfig loaded = source.get().readAgain();
+                next = loaded.config();
+                for (KeyChange change : new ConfigChange(present.get(), loaded).changes()) {
+                    changed.add(change.key());
+                    if (change.state().equals(KeyChange.APPLIED)) {
+                        live.add(change.key());
+                    }
                 }
+            } catch (ConfigException e) {
+                found.add(unknownIfFlagsChanged(e));
             }
         } else if (source.isPresent()) {
             found.add(
@@ -197,6 +205,17 @@ public final class NextStart {
                                                 + " machine, and restart the server while you"
                                                 + " watch.")));
         return found;
+    }
+
+    /** A new line may need a new flag, such as the JAAS file, which only the next process reads. */
+    private Finding unknownIfFlagsChanged(ConfigException refusal) throws ConfigException {
+        String place = place(refusal);
+        if (changedEnvironment().isEmpty() || place.contains("myid")) {
+            throw refusal;
+        }
+        return unknown(
+                "its configuration is refused with the old JVM flags: " + place,
+                "Run zabra server --check zoo.cfg on its machine, which reads the new flags.");
     }
 
     private Map<Path, String> logins() {
