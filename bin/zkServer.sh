@@ -401,7 +401,7 @@ secure_srvr() {
 }
 
 status() {
-    local port host ssl answer stores
+    local port host ssl answer stores certificate
     has_config || return
     address
     if [ -z "$port" ]; then
@@ -412,8 +412,11 @@ status() {
     if [ $ssl = true ]; then
         # If the settings for clients are not enough, the server's stores may be, as with ZooKeeper.
         stores=$(echo "${SERVER_JVMFLAGS:-}" | grep -oE -- '-Dzookeeper\.ssl\.(keyStore|trustStore|hostnameVerification)[^[:space:]]*')
+        certificate=$(setting 'tls\.certificate')
         if [ -n "$stores" ]; then
             answer=$(secure_srvr "" 2>/dev/null) || answer=$(secure_srvr "$stores")
+        elif [[ $certificate == */tls.crt ]]; then
+            answer=$(secure_srvr "" 2>/dev/null) || answer=$(ZABRA_TLS=${certificate%/*} secure_srvr "")
         else
             answer=$(secure_srvr "")
         fi

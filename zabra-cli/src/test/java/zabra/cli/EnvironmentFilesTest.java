@@ -253,6 +253,10 @@ final class EnvironmentFilesTest {
                 .doesNotContain("-Xmx9g");
         assertThat(javaCommand("ZABRA_TLS=tls bin/zkServer.sh status"))
                 .doesNotContain("location=own");
+
+        write("conf/java.env", "");
+        write("conf/zoo.cfg", "clientPort=2181\ntls.certificate=tls-own/tls.crt");
+        assertThat(javaCommand("bin/zkServer.sh status")).contains("Mode: tls-own ");
     }
 
     @Test
