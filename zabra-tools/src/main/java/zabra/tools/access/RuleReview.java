@@ -24,6 +24,9 @@ import zabra.server.survey.AccessSurvey;
 
 /** Says who would lose access under given rules, and which subtrees nobody could use. */
 public final class RuleReview {
+    /** More closed children without children share one warning, so that they hide no other. */
+    private static final int LISTED_LEAVES_MAX = 10;
+
     private final Rules rules;
     private final ZnodeTree tree;
     private final List<String> warnings = new ArrayList<>();
@@ -165,24 +168,38 @@ public final class RuleReview {
             return;
         }
         AccessReports.Children children = tree.children(parent);
+        List<String> leaves = new ArrayList<>();
         for (AccessReports.Child child : children.children()) {
             String path = Paths.child(parent, child.name());
             if (UseTree.isSystem(path)) {
                 continue;
             }
-            if (!rules.allows(all, path, Need.STAT)) {
-                warnings.add(
-                        "No client can use "
-                                + path
-                                + " ("
-                                + child.znodes()
-                                + (child.znodes() == 1 ? " znode)." : " znodes)."));
-            } else if (child.znodes() > 1) {
-                findClosedSubtrees(path);
+            if (rules.allows(all, path, Need.STAT)) {
+                if (child.znodes() > 1) {
+                    findClosedSubtrees(path);
+                }
+            } else if (child.znodes() == 1) {
+                leaves.add(path);
+            } else {
+                warnClosed(path + " (" + child.znodes() + " znodes)");
             }
+        }
+        if (leaves.size() > LISTED_LEAVES_MAX) {
+            warnClosed(
+                    leaves.size()
+                            + " children of "
+                            + parent
+                            + ": "
+                            + AccessText.list(leaves.stream()));
+        } else {
+            leaves.forEach(path -> warnClosed(path + " (1 znode)"));
         }
         if (children.more() > 0) {
             warnings.add(children.more() + " children of " + parent + " were not examined.");
         }
+    }
+
+    private void warnClosed(String znodes) {
+        warnings.add("No client can use " + znodes + ".");
     }
 }

@@ -432,6 +432,17 @@ class SuggestionTest {
     }
 
     @Test
+    void manyClosedChildrenShareOneWarning() throws IOException {
+        Rules rules = RuleText.parse("protect /t\n[a]\nclient ip:10.0.0.1\nsubtree /t/a read");
+        KnownClients nobody = new KnownClients(List.of(), List.of(), List.of());
+        String znodes = "abcdefghijkl".replaceAll("[a-z]", "/t/$0 ") + "/t/m/x";
+        assertThat(RuleReview.of(rules, nobody, FakeTree.of(znodes)))
+                .hasSize(2)
+                .contains("No client can use /t/m (2 znodes).")
+                .anyMatch(line -> line.startsWith("No client can use 11 children of /t: /t/b, "));
+    }
+
+    @Test
     void clientsOfARegistryMayRestartAndAreOfferedItsTop() throws IOException {
         FakeTree tree =
                 FakeTree.of("/rpc/config /rpc/mapping/a /rpc/a/providers/p* /rpc/a/consumers/c*");
