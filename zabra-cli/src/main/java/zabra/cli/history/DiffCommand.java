@@ -89,6 +89,8 @@ public final class DiffCommand extends Subcommand {
                     });
             if (copy != null) {
                 report.note(summary(path, count.get()));
+            } else if (count.get() == 0) {
+                report.note("No differences.");
             }
             return 0;
         }

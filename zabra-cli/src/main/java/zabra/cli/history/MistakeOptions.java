@@ -214,7 +214,8 @@ final class MistakeOptions {
         return new IOException(
                 finding.formatted(text.root())
                         + ". If the accident is older, give a backup with --from. For other"
-                        + " changes, use --session or --at");
+                        + " changes, use --session or --at. zabra log --history shows which session"
+                        + " changed a znode");
     }
 
     /** Lists the candidates, and returns the user's choice. Fails if nobody can answer. */

@@ -263,6 +263,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
             return "The server could not read its dataDir or its tree in time. Look at its disk.";
         }
         return "Run zabra status zoo.cfg as the server's user, or ask as an administrator:"
-                + " docs/security.md#who-may-do-what. If you did, the answer was late: ask again.";
+                + " docs/security.md#who-may-do-what. If the servers require a login, also log"
+                + " in. If you did, the answer was late: ask again.";
     }
 }

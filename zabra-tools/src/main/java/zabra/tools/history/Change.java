@@ -104,6 +104,7 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
         return session
                 + " from "
                 + clients.stream()
+                        .filter(client -> !logsInLater(client, clients))
                         .map(client ->
                                 client.address()
                                         + (client.identities().isEmpty()
@@ -113,6 +114,14 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
                                                                 " and ", client.identities())))
                         .distinct()
                         .collect(Collectors.joining(", "));
+    }
+
+    private static boolean logsInLater(SessionRecord client, List<SessionRecord> all) {
+        return client.identities().isEmpty()
+                && all.stream()
+                        .anyMatch(other ->
+                                other.address().equals(client.address())
+                                        && !other.identities().isEmpty());
     }
 
     /** The first byte of a session id names the server that opened it. */

@@ -40,7 +40,7 @@ public final class LineDifference {
             difference.compare(after);
         }
         if (difference.shortened) {
-            difference.shown.add("(shortened: zabra export prints whole values)");
+            difference.shown.add("(shortened: zabra log and diff print whole values with --json)");
         }
         return difference.shown;
     }
@@ -127,6 +127,7 @@ public final class LineDifference {
     private static void append(StringBuilder text, int letter) {
         int type = Character.getType(letter);
         if ((Printable.isControl(letter) && letter != '\t')
+                || (type == Character.SPACE_SEPARATOR && letter != ' ')
                 || type == Character.FORMAT
                 || type == Character.SURROGATE) {
             for (char part : Character.toChars(letter)) {

@@ -75,7 +75,7 @@ final class ZnodeValueTest {
 
     @Test
     void noValueControlsTheTerminal() {
-        for (int letter : new int[] {0x1b, '\r', '\b', 0x7f, 0x9b, 0x2028, 0x202e, 0xe0041}) {
+        for (int letter : new int[] {0x1b, '\r', '\b', 0x7f, 0x9b, 0xa0, 0x2028, 0x202e, 0xe0041}) {
             String text = "a" + Character.toString(letter);
             ZnodeValue value =
                     new ZnodeValue(
