@@ -70,6 +70,8 @@ public final class Machine {
     private boolean dataDiskFull;
     private RecoveryOptions recovery = new RecoveryOptions(false, true, true);
 
+    private boolean mayBeginEmpty = true;
+
     /** The disks that {@link #loseDisk} has taken; null for none. */
     private MachineFiles lostFiles;
 
@@ -324,6 +326,15 @@ public final class Machine {
     public void replaceDisk() {
         loseDisk();
         awaitCopy();
+    }
+
+    /** Sets {@code db.autocreate=false} instead of {@code agreed} for a replaced disk. */
+    public void neverBeginEmpty() {
+        mayBeginEmpty = false;
+    }
+
+    boolean mayBeginEmpty() {
+        return mayBeginEmpty;
     }
 
     private void awaitCopy() {

@@ -238,7 +238,7 @@ final class ServerProcess {
                 tree.lastZxid(),
                 found.epochs().accepted(),
                 found.epochs().current(),
-                true,
+                machine.mayBeginEmpty(),
                 memberships.proposed(),
                 ExclusionFile.read(data),
                 found.abstention());

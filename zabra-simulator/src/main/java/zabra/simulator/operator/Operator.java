@@ -55,6 +55,8 @@ public final class Operator {
 
     /** Returns how many writes were acknowledged. */
     public long run() {
+        // The operator can empty all disks on purpose. A restore follows, and no new ensemble.
+        machines.forEach(Machine::neverBeginEmpty);
         machines.forEach(Machine::start);
         writers.start();
         awaitWrite("a new ensemble serves");
