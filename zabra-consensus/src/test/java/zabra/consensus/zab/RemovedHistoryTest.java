@@ -199,6 +199,27 @@ final class RemovedHistoryTest {
     }
 
     @Test
+    void aKeptVoteThatANewConnectionRepeatsBeginsNoEnsemble() {
+        server = new Recorder(1, new ZabState(-1, 0, 0, 0, true));
+        server.answers.unloaded = true;
+        server.zab.start();
+        Notification old = Notification.of(PeerState.LOOKING, 3, 0, 1, 0, "");
+        for (long other = 2; other <= 3; other++) {
+            server.zab.onVote(other, old);
+            server.zab.onReachable(other, true);
+        }
+        server.answers.unloaded = false;
+        server.zab.onReloaded();
+
+        server.zab.onVote(2, old);
+        server.zab.onVote(3, old);
+        assertThat(server.asked()).doesNotContain("admit");
+        server.zab.onVote(2, old);
+        server.zab.onVote(3, old);
+        assertThat(server.asked()).contains("admit");
+    }
+
+    @Test
     void aTreeThatWasUnloadedInVainIsLoadedBeforeTheNextVote() {
         RecordedLink link = promise(z(1, 5));
         link.says(new Snap(z(1, 9)));
