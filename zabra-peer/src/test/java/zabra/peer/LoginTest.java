@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.RequestLimits;
@@ -211,6 +213,43 @@ class LoginTest {
         send(client, 1, TOKEN);
         answered(client, 1, ErrorCode.OK, null);
         assertThat(client.transport.closed).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true", "true, true", "false, false"})
+    void aReturningClientIsDisconnectedIfReadOnlyModeChangesDuringItsLogin(
+            boolean before, boolean after) {
+        Members members = new Members(3, new MemberOptions(true, true, true));
+        members.peerOptions = requiring("sasl");
+        PeerHarness server = members.start(1).harness;
+        members.pass(3 * Members.TICK);
+        setReadOnly(members, before);
+        PeerHarness.Client owner = server.new Client();
+        owner.connect(0, new byte[16], true);
+        members.settle();
+        ConnectResponse session = ConnectResponse.read(owner.frames().getFirst());
+
+        PeerHarness.Client next = server.new Client();
+        next.connect(session.sessionId(), session.password(), true);
+        members.settle();
+        assertThat(ConnectResponse.read(next.frames().getFirst()).readOnly()).isEqualTo(before);
+        setReadOnly(members, after);
+        assertThat(next.transport.closed).isFalse();
+        logIn(next);
+        members.settle();
+        assertThat(next.transport.closed).isEqualTo(before != after);
+    }
+
+    /** Server 1 has a quorum only with server 2. */
+    private static void setReadOnly(Members members, boolean readOnly) {
+        Peer peer = members.member(1).harness.peer;
+        if (readOnly && !peer.isReadOnly()) {
+            members.end(members.member(2));
+        } else if (!readOnly && peer.isReadOnly()) {
+            members.start(2);
+        }
+        members.pass(2 * Members.TICK);
+        assertThat(peer.isReadOnly()).isEqualTo(readOnly);
     }
 
     private static PeerOptions requiring(String scheme) {

@@ -68,6 +68,7 @@ public final class ClientHandle implements Watcher {
     private boolean moveRecorded;
     private SessionTracker.Session sessionBeforeLogin;
     private int movesBeforeLogin;
+    private boolean readOnlyBeforeLogin;
     private volatile long ownerSince;
     private volatile boolean local;
     private volatile long sessionId;
@@ -152,9 +153,15 @@ public final class ClientHandle implements Watcher {
     }
 
     /** The client gets its ConnectResponse now, and its session after the login. */
-    public void answeredBeforeLogin(SessionTracker.Session current) {
+    public void answeredBeforeLogin(SessionTracker.Session current, boolean readOnly) {
         sessionBeforeLogin = current;
         movesBeforeLogin = current.moves();
+        readOnlyBeforeLogin = readOnly;
+    }
+
+    /** Whether the ConnectResponse before the login has said that the server is read-only. */
+    public boolean wasReadOnlyBeforeLogin() {
+        return readOnlyBeforeLogin;
     }
 
     /**

@@ -119,6 +119,10 @@ final class Handshakes {
                 && !access.mayResumeSession(connection.identities())) {
             // The lane has decided under older rules.
             connection.abort();
+        } else if (open.step() == OpenStep.AFTER_LOGIN
+                && connection.wasReadOnlyBeforeLogin() != (mode == ServingMode.READ_ONLY)) {
+            // The mode has changed during the login. Only a new ConnectResponse can say so.
+            connection.abort();
         } else if (isNew && sessionBytes.isFull()) {
             events.limitReached(Limit.SESSIONS, connection.remoteAddress());
             connection.abort();
@@ -156,7 +160,7 @@ final class Handshakes {
                 && (isNew || (sessions.isLocal(open.sessionId()) && isPasswordRight(open)))) {
             long sessionId = isNew ? sessions.nextId() : open.sessionId();
             if (open.step() == OpenStep.BEFORE_LOGIN) {
-                sessions.touch(sessionId, true);
+                open.connection().answeredBeforeLogin(sessions.touch(sessionId, true), true);
             } else {
                 sessions.attach(sessionId, true, open);
             }
@@ -277,7 +281,7 @@ final class Handshakes {
         if (serving.mode() == ServingMode.LEARNER && !local) {
             sessions.reports().addUnattached(sessionId, session.timeoutMillis());
         }
-        open.connection().answeredBeforeLogin(session);
+        open.connection().answeredBeforeLogin(session, false);
         pending.answer(open, sessionId, false);
     }
 
