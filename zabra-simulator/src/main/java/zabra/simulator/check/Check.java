@@ -36,6 +36,9 @@ public interface Check {
     /** A member takes back all after {@code zxid}, or puts a state of it in its history's place. */
     default void cutting(Ledger ledger, long zxid) {}
 
+    /** A member without data has heard that no voter has any, and votes from now on. */
+    default void beginsEmpty() {}
+
     /** A member's ledger has changed. */
     default void changed(Ledger ledger) {}
 

@@ -249,6 +249,9 @@ public final class Checks {
     /** That server votes again, so all rules hold for it. */
     public void admitted(String server) {
         Ledger ledger = ledger(server);
+        if (ledger.currentEpoch <= 0) {
+            all.forEach(Check::beginsEmpty);
+        }
         ledger.damaged = false;
         all.forEach(check -> check.changed(ledger));
     }

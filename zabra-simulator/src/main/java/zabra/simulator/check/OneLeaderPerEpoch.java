@@ -10,6 +10,7 @@ final class OneLeaderPerEpoch implements Check {
 
     private final RuleCounts counts;
     private final Map<Long, String> leaders = new TreeMap<>();
+    private boolean served;
 
     OneLeaderPerEpoch(RuleCounts counts) {
         this.counts = counts;
@@ -24,8 +25,21 @@ final class OneLeaderPerEpoch implements Check {
 
     @Override
     public void serving(Ledger ledger, boolean leads, long epoch) {
+        served = true;
         if (leads) {
             claim(epoch, ledger);
+        }
+    }
+
+    /**
+     * The promises on the lost disk are forgotten. That is harmless only before the first epoch
+     * serves: each voter has looked for a leader since, so no attempt can still use these promises.
+     */
+    @Override
+    public void beginsEmpty() {
+        if (!served && !leaders.isEmpty()) {
+            counts.excused(RULE);
+            leaders.clear();
         }
     }
 
