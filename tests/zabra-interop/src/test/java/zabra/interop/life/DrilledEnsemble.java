@@ -189,6 +189,9 @@ final class DrilledEnsemble {
                     .as("server %d has started from its own files; see %s", id, directory)
                     .doesNotContain("damaged-", "lostLog");
         }
+        // The killed leader saves a copy if it has logged a proposal that no follower has got.
+        // The status advises to delete that copy when no write is missing.
+        type(leader, "rm -f data/replaced-*.zip");
         restore(last);
         assertHas(witness, written);
         return written.size();
