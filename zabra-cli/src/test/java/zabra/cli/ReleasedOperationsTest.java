@@ -21,7 +21,7 @@ import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.json.JsonReader;
 
-/** The paths, words and calls between members, as release 0.4.0 answers and sends them. */
+/** The paths, words and calls between members, as releases 0.4.0 and 0.5.0 answer and send them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Timeout(120)
@@ -30,6 +30,7 @@ final class ReleasedOperationsTest {
     private static final String FACTS =
             "sid build zone state members settings findings complete accepted";
     private static final String LOAD = "seconds total clients identities paths subtrees";
+    private static final String RELOAD = "server file changes warnings errors risks confirmation";
 
     private final List<String> received = new CopyOnWriteArrayList<>();
     private InProcessEnsemble servers;
@@ -107,7 +108,15 @@ final class ReleasedOperationsTest {
         "/access/uses, clients",
         "/access/refused, rows dropped",
         "/access/would-refuse, rows dropped",
-        "/access/children, children more"
+        "/access/children, children more",
+        "/myid, id",
+        "/settings, settings jvmFlags runtime",
+        "/metrics, text",
+        "/files, files problems",
+        "/threads, text",
+        "/check-reload," + RELOAD,
+        "/reload," + RELOAD,
+        "/prove-link/2, tls problem receivedBytesMax learners"
     })
     void aReportKeepsItsFieldsForClientsAndMembers(String pattern, String fields) throws Exception {
         String path = pattern.replace("OWN", "0x" + Long.toHexString(admin.sessionId()));
@@ -150,6 +159,8 @@ final class ReleasedOperationsTest {
     @Test
     void theWordsKeepTheirAnswers() throws IOException {
         assertThat(servers.ask(2, "bkups0000060")).isEqualTo("noted\n");
+        assertThat(servers.ask(2, "bkupy0000060")).isEqualTo("noted\n");
+        assertThat(servers.ask(2, "myid").strip()).isEqualTo("{\"id\":2}");
         assertThat(servers.ask(2, "bkupx0000060")).isEqualTo("bkup is only for zabra backup.\n");
         assertFields(JsonReader.read(servers.ask(2, "safe")), FACTS);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static zabra.conventions.ReferencePage.code;
 import static zabra.conventions.ReferencePage.prose;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,9 +37,28 @@ final class CommandsReferenceTest {
     /** An option that so many commands have in common is explained only once. */
     private static final int SHARED_FROM = 4;
 
+    private static JsonSamples samples;
+
+    @BeforeAll
+    @Timeout(300)
+    static void runTheCommands(@TempDir Path home) throws Exception {
+        samples = new JsonSamples(home);
+    }
+
+    /**
+     * For a new release, add the new lines of {@link JsonSamples#main} to the file. Leave out a
+     * field that depends on timing, such as the items of a list that may be empty.
+     */
     @Test
-    void listsEachCommand(@TempDir Path home) throws Exception {
-        Map<String, String> json = JsonSamples.collect(home);
+    void eachReleasedFieldKeepsItsNameAndType() throws Exception {
+        List<String> released =
+                Files.readAllLines(Path.of(getClass().getResource("released-json.txt").toURI()));
+        assertThat(JsonFields.lost(released, samples.fields())).isEmpty();
+    }
+
+    @Test
+    void listsEachCommand() throws Exception {
+        Map<String, String> json = samples.names();
         List<CommandSpec> commands = below(ZabraCommand.line()).toList();
         Map<String, Long> shared =
                 commands.stream()
