@@ -20,7 +20,7 @@ import zabra.server.ZabraServer;
  * the restore. The directory {@code f83ddda} has files of that release: a server with four znodes
  * in /app, its encrypted store with a merged log, and an encrypted archive. In {@code e032105} is a
  * server with two znodes in /app, a limit, access rules for /locked and their record, and its store
- * and its export.
+ * and its export. {@code 4bc40b2} has the same, and a directory of {@code zabra certificates}.
  */
 final class ReleasedFilesTest {
     private static final String REAL_SERIES = "server-20261226T133845556Z";
@@ -144,9 +144,10 @@ final class ReleasedFilesTest {
         }
     }
 
-    @Test
-    void accessRulesStayInForceAndKeepTheirRecord() throws Exception {
-        copy("e032105", home.resolve("e"));
+    @ParameterizedTest
+    @ValueSource(strings = {"e032105", "4bc40b2"})
+    void accessRulesStayInForceAndKeepTheirRecord(String release) throws Exception {
+        copy(release, home.resolve("e"));
         try (ZabraServer server = start("e/data")) {
             String at = " -s 127.0.0.1:" + server.clientPort();
             assertThat(run(0, "access --auth digest:super:secret" + at).out())
@@ -159,19 +160,53 @@ final class ReleasedFilesTest {
         }
     }
 
-    @Test
-    void aStoreWithAccessRulesIsRestored() throws Exception {
-        copy("e032105", home.resolve("e"));
+    @ParameterizedTest
+    @ValueSource(strings = {"e032105", "4bc40b2"})
+    void aStoreWithAccessRulesIsRestored(String release) throws Exception {
+        copy(release, home.resolve("e"));
         assertRestores("~/e/store", 2);
     }
 
-    @Test
-    void aLaterExportIsImported() throws Exception {
-        copy("e032105", home.resolve("e"));
+    @ParameterizedTest
+    @ValueSource(strings = {"e032105", "4bc40b2"})
+    void aLaterExportIsImported(String release) throws Exception {
+        copy(release, home.resolve("e"));
         try (ZabraServer server = start("new");
                 ZabraClient client = connect(server)) {
             run(0, "import ~/e/export.jsonl --yes --server 127.0.0.1:" + server.clientPort());
             assertThat(client.countBelow("/app").await()).isEqualTo(2);
+        }
+    }
+
+    /**
+     * The sample must not expire. So the release wrote it with other values of two constants in
+     * {@code Authority}, and its certificates are valid from 2017 to 2126.
+     */
+    @Test
+    void itsCertificatesAreUsedExtendedAndRenewed() throws Exception {
+        copy("4bc40b2/certs", home.resolve("certs"));
+        Files.writeString(home.resolve("zoo.cfg"), "");
+        Path own = home.resolve("certs/server");
+        try (ZabraServer server =
+                TestServer.start(
+                        home.resolve("new"),
+                        "admin.enableServer=false",
+                        "preAllocSize=64",
+                        "clientPort=2181",
+                        "tls.certificate=" + own.resolve("tls.crt"),
+                        "tls.key=" + own.resolve("tls.key"),
+                        "tls.authority=" + own.resolve("ca.crt"))) {
+            String as = " -s 127.0.0.1:" + server.clientPort() + " --tls ~/certs/";
+            run(0, "create /a one" + as + "alice");
+            assertThat(run(0, "certificates ~/zoo.cfg ~/certs --client bob").out())
+                    .containsPattern("kept .*server: ")
+                    .containsPattern("kept .*alice: ")
+                    .containsPattern("created .*bob: ");
+            run(0, "set /a two" + as + "bob");
+            assertThat(run(0, "certificates ~/zoo.cfg ~/certs --renew").out())
+                    .containsPattern("renewed .*server: ")
+                    .containsPattern("renewed .*alice: ");
+            assertThat(run(0, "get /a" + as + "alice").out()).contains("two");
         }
     }
 

@@ -1,15 +1,18 @@
 package zabra.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,10 +25,12 @@ import zabra.storage.Backup;
 import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.MembershipFiles;
+import zabra.storage.NewestLog;
 
 /**
  * Each release has left a sample: the data directory of a voter after two epochs, and a backup of
- * it. Every later version must open both. The log of f83ddda has the move of a session.
+ * it. Every later version must open both. The log of f83ddda has the move of a session. From
+ * 4bc40b2 on, the directory has a record of the log.
  */
 class ReleasedMemberDataTest {
     @TempDir Path data;
@@ -34,16 +39,20 @@ class ReleasedMemberDataTest {
         return Path.of(getClass().getResource("releases/" + release).toURI());
     }
 
-    @ParameterizedTest
-    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3", "f83ddda, 3", "e032105, 0"})
-    void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
+    private FileSystemDisk copyData(String release) throws Exception {
         Path written = sample(release).resolve("data");
         try (Stream<Path> files = Files.walk(written)) {
             for (Path file : files.skip(1).toList()) {
                 Files.copy(file, data.resolve(written.relativize(file).toString()));
             }
         }
-        FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), false);
+        return new FileSystemDisk(data.resolve("version-2"), false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3", "f83ddda, 3", "e032105, 0", "4bc40b2, 0"})
+    void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
+        FileSystemDisk disk = copyData(release);
         assertThat(new EpochFiles(disk).load(0)).isEqualTo(new EpochFiles.Epochs(2, 2));
         assertThat(
                         new MembershipFiles(disk)
@@ -60,7 +69,8 @@ class ReleasedMemberDataTest {
         "80b47c2, 0x200000007",
         "18408dc, 0x200000007",
         "f83ddda, 0x200000003",
-        "e032105, 0x200000003"
+        "e032105, 0x200000003",
+        "4bc40b2, 0x200000003"
     })
     void itsBackupIsRestored(String release, long lastZxid) throws Exception {
         FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
@@ -70,19 +80,36 @@ class ReleasedMemberDataTest {
         assertServed();
     }
 
+    @Test
+    void itsRecordOfTheLogShowsALostLog() throws Exception {
+        FileSystemDisk disk = copyData("4bc40b2");
+        assertThat(NewestLog.findLoss(disk, disk)).isEmpty();
+        Files.delete(data.resolve("version-2/log.100000001"));
+        Files.delete(data.resolve("version-2/log.200000001"));
+        assertThatThrownBy(() -> ZabraServer.start(config("db.autocreate=agreed")).close())
+                .hasMessageContaining("This server had written log.200000001");
+    }
+
+    @Test
+    void itsRecordOfTheLogShowsAnotherLogOfTheSameName() throws Exception {
+        FileSystemDisk disk = copyData("4bc40b2");
+        FileSystemDisk otherLogs =
+                new FileSystemDisk(sample("80b47c2").resolve("data/version-2"), false);
+        assertThat(NewestLog.findLoss(disk, otherLogs).orElseThrow())
+                .hasMessageContaining("not the log.200000001 that this server has written");
+    }
+
+    private ServerConfig config(String... more) throws Exception {
+        List<String> lines = new ArrayList<>(List.of(more));
+        lines.addAll(List.of("dataDir=" + data, "cluster.name=sample", "admin.enableServer=false"));
+        return ConfigReader.of(Map.of(), new Properties())
+                .read(null, lines)
+                .config()
+                .withClientPort(new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
+    }
+
     private void assertServed() throws Exception {
-        ServerConfig config =
-                ConfigReader.of(Map.of(), new Properties())
-                        .read(
-                                null,
-                                List.of(
-                                        "dataDir=" + data,
-                                        "cluster.name=sample",
-                                        "admin.enableServer=false"))
-                        .config()
-                        .withClientPort(
-                                new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
-        try (ZabraServer server = ZabraServer.start(config);
+        try (ZabraServer server = ZabraServer.start(config());
                 WireClient client = WireClient.open(server.clientPort())) {
             assertThat(client.exists("/n14")).isZero();
             assertThat(client.exists("/later0")).isZero();

@@ -24,7 +24,7 @@ final class UpgradeTest {
 
     /** Pods of the old version read the new ConfigMap if they restart during the rollout. */
     @ParameterizedTest
-    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc", "f83ddda", "e032105"})
+    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc", "f83ddda", "e032105", "4bc40b2"})
     void onlyTheImageChangesAndNotTheConfiguration(String release) throws IOException {
         List<JsonNode> objects = Chart.upgraded(copy, release, "");
         try (InputStream old = getClass().getResourceAsStream("zoo-" + release + ".cfg")) {

@@ -27,7 +27,7 @@ class ReleasedKeysTest {
     @TempDir Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc", "e032105"})
+    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc", "e032105", "4bc40b2"})
     void everySpellingKeepsItsEffect(String release) throws Exception {
         Files.writeString(directory.resolve("myid"), "1");
         Path table =
@@ -69,7 +69,11 @@ class ReleasedKeysTest {
 
     private static String effect(ReadConfig way, String field) throws ReflectiveOperationException {
         try {
-            return ConfigFields.of(way.read().config()).get(field);
+            LoadedConfig loaded = way.read();
+            // ServerConfig has no field for config.watch.
+            return field.equals("source.watched")
+                    ? String.valueOf(loaded.source().orElseThrow().isWatched())
+                    : ConfigFields.of(loaded.config()).get(field);
         } catch (ConfigException e) {
             return "refused: " + e.getMessage();
         }
