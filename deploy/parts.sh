@@ -86,19 +86,9 @@ zabra_version() {
     printf '%s\n' "$version"
 }
 
-# commit_properties: prints Maven's options that tell a server its commit, one in each line.
-commit_properties() {
-    local commit built
-    commit=$(git rev-parse HEAD 2>/dev/null || echo unknown)
-    built=$(TZ=UTC git log -1 --format=%cd --date=format-local:'%Y-%m-%d %H:%M UTC' 2>/dev/null || echo '2026-01-01 00:00 UTC')
-    printf '%s\n' "-Dzabra.commit=$commit" "-Dzabra.built=$built"
-}
-
 # build_jars VERSION: the server's jars into zabra-cli/target/dist/lib, and their list of parts into
 # zabra-cli/target/bom.json.
 build_jars() {
-    local properties
-    mapfile -t properties < <(commit_properties)
     # Jars of other versions would be taken along.
     rm -rf zabra-cli/target/dist/lib
     # Jars have the modes of the files, which the umask of whoever cloned and built has made.
@@ -106,7 +96,7 @@ build_jars() {
     (
         umask 022
         bin/maven -B -ntp -q -Dstyle.color=never -Pimage -pl zabra-cli -am -Dmaven.test.skip=true -Dmaven.jar.forceCreation=true \
-            "-Drevision=$1" "${properties[@]}" package
+            "-Drevision=$1" package
     )
 }
 

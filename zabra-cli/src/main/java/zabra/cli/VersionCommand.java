@@ -32,7 +32,7 @@ final class VersionCommand extends Subcommand {
             ServerVersion version = ServerVersion.CURRENT;
             return new String[] {
                 "zabra " + version.version(),
-                "revision " + version.commit() + " of " + version.built(),
+                version.describeRevision(),
                 "compatible with Apache ZooKeeper " + version.compatible(),
                 "on Java " + Runtime.version() + " (" + System.getProperty("java.vendor") + ")"
             };

@@ -94,7 +94,11 @@ class MainTest {
                 .hasSize(4)
                 .satisfiesExactly(
                         line -> assertThat(line).matches("zabra \\d+\\.\\d+\\.\\d+.*"),
-                        line -> assertThat(line).matches("revision \\S+ of \\d{4}-.* UTC"),
+                        line ->
+                                assertThat(line)
+                                        .matches(
+                                                "revision ([0-9a-f]{40,}|unknown, build) of"
+                                                        + " \\d{4}-.* UTC"),
                         line ->
                                 assertThat(line)
                                         .isEqualTo("compatible with Apache ZooKeeper 3.9.5"),

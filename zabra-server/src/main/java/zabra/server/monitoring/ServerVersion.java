@@ -10,8 +10,9 @@ import java.util.Properties;
  *
  * @param compatible ZooKeeper's version this server behaves as, {@code 3.9.5}
  * @param version Zabra's version
- * @param commit the revision it was built from
- * @param built that revision's date, so that a build can be repeated byte for byte
+ * @param commit the revision it was built from, or {@code unknown} if git did not name one
+ * @param built that revision's date, so that a build can be repeated byte for byte. If the revision
+ *     is unknown, the time of the build
  */
 public record ServerVersion(String compatible, String version, String commit, String built) {
     /** The running build. */
@@ -32,6 +33,11 @@ public record ServerVersion(String compatible, String version, String commit, St
                 properties.getProperty("version"),
                 properties.getProperty("commit"),
                 properties.getProperty("built"));
+    }
+
+    /** The revision and the date, for people. */
+    public String describeRevision() {
+        return "revision " + commit + (commit.equals("unknown") ? ", build of " : " of ") + built;
     }
 
     /**
