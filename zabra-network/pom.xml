@@ -93,5 +93,11 @@
             <artifactId>netty-pkitesting</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-fixtures</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -76,6 +76,12 @@
             <artifactId>jspecify</artifactId>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-fixtures</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

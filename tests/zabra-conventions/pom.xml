@@ -74,6 +74,12 @@
             <dependencies>
                 <dependency>
                     <groupId>io.zabra</groupId>
+                    <artifactId>zabra-fixtures</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zabra</groupId>
                     <artifactId>zabra-cli</artifactId>
                     <version>${project.version}</version>
                     <scope>test</scope>

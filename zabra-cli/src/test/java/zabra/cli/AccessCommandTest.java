@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
-import zabra.tools.dev.FreePorts;
 
 /** Locks three servers that have no administrator, by local access to one of them. */
 @Tag("slow")
@@ -29,7 +29,7 @@ class AccessCommandTest {
 
     @BeforeEach
     void start() throws Exception {
-        ports = FreePorts.find("127.0.0.1", 9, List.of());
+        ports = OwnPorts.next(9);
         StringBuilder members = new StringBuilder();
         for (int id = 1; id <= 3; id++) {
             members.append(

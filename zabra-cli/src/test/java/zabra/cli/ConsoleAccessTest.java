@@ -29,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import zabra.client.Sockets;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.tools.connect.ClientSettings;
-import zabra.tools.dev.FreePorts;
 
 /** The console gives nobody more than the client port does. */
 @Tag("slow")
@@ -70,7 +70,7 @@ class ConsoleAccessTest {
     private ZabraServer server;
 
     private static int freePort() throws IOException {
-        return FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
+        return OwnPorts.next();
     }
 
     private ConsoleCaller start(String... settings) throws Exception {

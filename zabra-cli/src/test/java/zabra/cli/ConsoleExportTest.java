@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.json.JsonReader;
 import zabra.peer.port.Clock;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
-import zabra.tools.dev.FreePorts;
 import zabra.tools.subtree.Export;
 
 /** The console exports what the command exports, or fails. */
@@ -56,7 +56,7 @@ final class ConsoleExportTest implements Clock {
                         "jute.maxbuffer=2000000",
                         "preAllocSize=0",
                         "admin.enableServer=false",
-                        "console.port=" + FreePorts.find("127.0.0.1", 1, List.of()).getFirst());
+                        "console.port=" + OwnPorts.next());
         page = new ConsoleCaller(server.consolePort());
         client = ZabraClient.to("127.0.0.1:" + server.clientPort()).connect();
         client.create("/app", "é\n\"".getBytes(UTF_8)).await();

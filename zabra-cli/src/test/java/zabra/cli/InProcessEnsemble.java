@@ -16,11 +16,11 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import zabra.client.FourLetterWord;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
-import zabra.tools.dev.FreePorts;
 import zabra.tree.acl.DigestAuthProvider;
 
 /** Three voters in the process of a test. Each has a zoo.cfg, and a fourth id has free ports. */
@@ -40,7 +40,7 @@ final class InProcessEnsemble implements AutoCloseable {
     InProcessEnsemble(Path home, IntFunction<List<String>> settings) throws IOException {
         this.home = home;
         this.settings = settings;
-        ports = FreePorts.find("127.0.0.1", 16, List.of());
+        ports = OwnPorts.next(16);
         for (int sid = 1; sid <= 3; sid++) {
             lines.put(sid, quorumAddress(sid) + ";" + address(sid));
         }

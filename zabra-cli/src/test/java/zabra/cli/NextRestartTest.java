@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
-import zabra.tools.dev.FreePorts;
 
 /** What the status says about the next restart of one server, and what that restart then does. */
 @Tag("slow")
@@ -35,7 +35,7 @@ final class NextRestartTest {
 
     @BeforeEach
     void writeConfiguration() throws Exception {
-        int port = FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
+        int port = OwnPorts.next();
         file =
                 Files.write(
                         home.resolve("zoo.cfg"),

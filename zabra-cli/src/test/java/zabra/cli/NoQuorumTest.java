@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.tools.dev.FreePorts;
+import zabra.fixtures.OwnPorts;
 
 /** What an operator reads of a server whose ensemble is not there. */
 @Tag("slow")
@@ -24,7 +24,7 @@ final class NoQuorumTest {
 
     @Test
     void namesEachServerThatDoesNotAnswer() throws Exception {
-        List<Integer> ports = FreePorts.find("127.0.0.1", 7, List.of());
+        List<Integer> ports = OwnPorts.next(7);
         Process server = start(ports);
         try (BufferedReader out = server.inputReader()) {
             ServerJvm.awaitLine(out, "Listening for clients on port " + ports.get(6));

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.tools.connect.ClientSettings;
-import zabra.tools.dev.FreePorts;
 
 /**
  * Every command that connects, with a client's JVM flags, against a server that needs TLS and SASL.
@@ -69,7 +69,7 @@ Client { DigestLoginModule required username="alice" password="secret"; };
 Wrong { DigestLoginModule required username="alice" password="wrong"; };
 """);
         Files.writeString(directory.resolve("myid"), "1");
-        List<Integer> ports = FreePorts.find("127.0.0.1", 2, List.of());
+        List<Integer> ports = OwnPorts.next(2);
         server =
                 TestServer.start(
                         directory,

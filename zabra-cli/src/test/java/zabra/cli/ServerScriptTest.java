@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.tools.dev.FreePorts;
+import zabra.fixtures.OwnPorts;
 
 /** {@code bin/zkServer.sh}, with a {@code zabra} that only waits where it is told to serve. */
 @Tag("slow")
@@ -203,7 +203,7 @@ final class ServerScriptTest {
 
     @Test
     void whoeverComesAfterTheStartFindsTheServer() throws Exception {
-        int port = FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
+        int port = OwnPorts.next();
         configure("clientPort=" + port, "clientPortAddress=127.0.0.1");
         // The server opens its port only when the script has paused twice.
         program("sleep", "echo >>\"$ZOOBINDIR/pauses\"; exec /bin/sleep \"$1\"");

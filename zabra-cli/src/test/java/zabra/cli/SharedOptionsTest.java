@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.json.JsonReader;
 import zabra.server.ZabraServer;
 import zabra.tools.connect.AdminClient;
@@ -34,7 +35,6 @@ import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.Purpose;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
-import zabra.tools.dev.FreePorts;
 
 /** The shared options have their effect, against a server that serves only known users. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -281,7 +281,7 @@ final class SharedOptionsTest {
 
     @Test
     void stopFindsARelativeDataDirBesideTheConfiguration() throws Exception {
-        int port = FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
+        int port = OwnPorts.next();
         String rest =
                 "\nclientPortAddress=127.0.0.1\nclientPort="
                         + port

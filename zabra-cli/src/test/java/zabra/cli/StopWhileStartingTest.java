@@ -7,13 +7,12 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.tools.dev.FreePorts;
+import zabra.fixtures.OwnPorts;
 
 /** A server that is told to stop (SIGTERM) before or when its start is over. */
 @Tag("slow")
@@ -42,7 +41,7 @@ final class StopWhileStartingTest {
     }
 
     private Process start() throws IOException {
-        int port = FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
+        int port = OwnPorts.next();
         Path config = directory.resolve("zoo.cfg");
         Files.writeString(
                 config,

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.fixtures.OwnPorts;
 import zabra.server.config.ConfigReader;
 import zabra.storage.DirectoryLock;
 import zabra.storage.StorageException;
@@ -233,7 +234,7 @@ final class DamagedFilesTest {
 
     /** Starts up to three voters and an observer, and writes some znodes. */
     private void begin(int count) throws Exception {
-        ports = LeaderWithoutClientsTest.freePorts(18);
+        ports = OwnPorts.next(18);
         for (int sid = 1; count > 1 && sid <= count; sid++) {
             settings.add(line(sid));
         }

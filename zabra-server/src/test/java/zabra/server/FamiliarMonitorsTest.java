@@ -3,13 +3,10 @@ package zabra.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -23,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.OwnPorts;
 import zabra.server.config.ConfigReader;
 
 /** Monitors that people have for ZooKeeper read a leader of Zabra, each in its own way. */
@@ -119,13 +117,6 @@ final class FamiliarMonitorsTest {
     /** An ensemble of one, which has told everything that only a leader can. */
     @BeforeAll
     static void start() throws Exception {
-        List<ServerSocket> free = new ArrayList<>();
-        for (int i = 0; i < 4; i++) {
-            free.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        for (ServerSocket socket : free) {
-            socket.close();
-        }
         Path data = Files.createDirectories(directory.resolve("data"));
         Files.writeString(data.resolve("myid"), "1\n");
         Path file = directory.resolve("zoo.cfg");
@@ -147,10 +138,10 @@ final class FamiliarMonitorsTest {
                         .formatted(
                                 data,
                                 "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
-                                free.get(3).getLocalPort(),
-                                free.get(0).getLocalPort(),
-                                free.get(1).getLocalPort(),
-                                free.get(2).getLocalPort()));
+                                OwnPorts.next(),
+                                OwnPorts.next(),
+                                OwnPorts.next(),
+                                OwnPorts.next()));
         server =
                 ZabraServer.start(
                         ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import zabra.fixtures.OwnPorts;
 import zabra.protocol.ErrorCode;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
@@ -86,7 +87,7 @@ final class KeyRangesTest {
     }
 
     private List<ServerConfig> configs(List<String> settings) throws IOException, ConfigException {
-        List<Integer> ports = LeaderWithoutClientsTest.freePorts(3 * SERVERS);
+        List<Integer> ports = OwnPorts.next(3 * SERVERS);
         List<ServerConfig> configs = new ArrayList<>();
         for (int sid = 1; sid <= SERVERS; sid++) {
             Path data = Files.createDirectories(directory.resolve("data" + sid));

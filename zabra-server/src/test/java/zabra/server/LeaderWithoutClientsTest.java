@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.OwnPorts;
 import zabra.server.config.ConfigReader;
 
 /** {@code leaderServes=no}: clients can only connect to servers that do not lead. */
@@ -33,7 +32,7 @@ final class LeaderWithoutClientsTest {
     @Test
     @Timeout(value = 90, unit = TimeUnit.SECONDS)
     void clientsAreServedByTheOthers() throws Exception {
-        List<Integer> ports = freePorts(6);
+        List<Integer> ports = OwnPorts.next(6);
         servers.add(start(1, ports));
         servers.add(start(2, ports));
         int follower = awaitMode("follower");
@@ -42,17 +41,6 @@ final class LeaderWithoutClientsTest {
             assertThat(client.create("/a", 0)).isZero();
         }
         assertThatExceptionOfType(IOException.class).isThrownBy(() -> WireClient.open(leader));
-    }
-
-    static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-        return sockets.stream().map(ServerSocket::getLocalPort).toList();
     }
 
     private ZabraServer start(int sid, List<Integer> ports) throws Exception {

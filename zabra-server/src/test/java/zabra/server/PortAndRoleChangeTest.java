@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.OwnPorts;
 import zabra.protocol.OpCode;
 import zabra.server.config.ConfigReader;
 
@@ -39,7 +40,7 @@ final class PortAndRoleChangeTest {
 
     @BeforeEach
     void start() throws Exception {
-        ports = LeaderWithoutClientsTest.freePorts(14).iterator();
+        ports = OwnPorts.next(14).iterator();
         for (int sid = 1; sid <= 3; sid++) {
             lines.put(sid, new Line());
         }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.OwnPorts;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.InitialMessage;
 import zabra.protocol.quorum.PeerAddress;
@@ -36,7 +37,7 @@ final class WildcardHostTest {
 
     @BeforeEach
     void findPorts() throws IOException {
-        ports = LeaderWithoutClientsTest.freePorts(9);
+        ports = OwnPorts.next(9);
     }
 
     @AfterEach

@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
-import zabra.tools.dev.FreePorts;
 
 /** A leader and an observer in this process, whose real output goes into the reference. */
 final class SampleEnsemble implements AutoCloseable {
     private final Path home;
-    private final List<Integer> ports = FreePorts.find("127.0.0.1", 8, List.of());
+    private final List<Integer> ports = OwnPorts.next(8);
     private final List<ZabraServer> servers = new ArrayList<>();
 
     SampleEnsemble(Path home) throws IOException, ConfigException {

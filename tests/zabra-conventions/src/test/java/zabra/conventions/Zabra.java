@@ -4,10 +4,13 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.Set;
 
 /** The compiled classes that ship, and which module each belongs to. */
 final class Zabra {
     static final String ROOT = "zabra.";
+
+    private static final Set<String> NOT_SHIPPED = Set.of("conventions", "fixtures");
 
     /** Reading them takes seconds. */
     private static final JavaClasses CLASSES = read();
@@ -26,7 +29,7 @@ final class Zabra {
                         .importPackages("zabra")
                         .that(
                                 DescribedPredicate.describe(
-                                        "ship", type -> !module(type).equals("conventions")));
+                                        "ship", type -> !NOT_SHIPPED.contains(module(type))));
         if (classes.stream().noneMatch(type -> module(type).equals("protocol"))) {
             throw new IllegalStateException("found no classes of zabra-protocol to look at");
         }

@@ -7,7 +7,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import zabra.bench.load.CannedServer;
 import zabra.bench.load.Workload;
 import zabra.cli.client.ConnectionOptions;
+import zabra.fixtures.OwnPorts;
 
 class BenchCommandTest {
     private final StringWriter out = new StringWriter();
@@ -78,20 +78,14 @@ class BenchCommandTest {
 
     @Test
     void aServerThatIsNotThereFailsTheRun() throws IOException {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = OwnPorts.next();
         assertThat(execute("read", "-c", "localhost:" + port)).isEqualTo(1);
         assertThat(err.toString()).contains("cannot connect to localhost:" + port);
     }
 
     @Test
     void anIpv6AddressIsPrintedInBrackets() throws IOException {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
+        int port = OwnPorts.next();
         assertThat(execute("read", "-c", "[::1]:" + port)).isEqualTo(1);
         assertThat(err.toString()).contains("cannot connect to [::1]:" + port);
     }

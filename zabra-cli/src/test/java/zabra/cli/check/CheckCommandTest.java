@@ -25,12 +25,12 @@ import picocli.CommandLine;
 import zabra.cli.TestServer;
 import zabra.client.ConnectString;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
-import zabra.tools.dev.FreePorts;
 
 /** Files and directories as servers left them, or as people spoiled them. */
 @Tag("slow")
@@ -298,7 +298,7 @@ class CheckCommandTest {
     @CsvSource({"true, false", "false, false", "true, true"})
     void asksATlsEnsembleWithTheCertificateOfTheFile(boolean sslQuorum, boolean portUnification)
             throws Exception {
-        List<Integer> ports = FreePorts.find("127.0.0.1", 9, List.of());
+        List<Integer> ports = OwnPorts.next(9);
         StringBuilder lines = new StringBuilder(new StoreFiles().writeBoth(directory, "ssl."));
         lines.append(new StoreFiles().writeBoth(directory, "ssl.quorum."))
                 .append("sslQuorum=" + sslQuorum + "\nportUnification=" + portUnification + "\n");
@@ -355,8 +355,7 @@ class CheckCommandTest {
     }
 
     private static String ownLine() throws IOException {
-        return "server.1=127.0.0.1:%d:%d;%d\n"
-                .formatted(FreePorts.find("127.0.0.1", 3, List.of()).toArray());
+        return "server.1=127.0.0.1:%d:%d;%d\n".formatted(OwnPorts.next(3).toArray());
     }
 
     @ParameterizedTest

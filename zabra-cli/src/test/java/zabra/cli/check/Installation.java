@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import zabra.client.Login;
+import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
@@ -23,7 +24,6 @@ import zabra.server.config.ServerConfig;
 import zabra.storage.StorageException;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
-import zabra.tools.dev.FreePorts;
 
 /** The files of one server and its clients, with random features. Faults can be planted in it. */
 final class Installation implements AutoCloseable {
@@ -83,7 +83,7 @@ final class Installation implements AutoCloseable {
     private final Path jaas;
     private final Set<Feature> features = EnumSet.noneOf(Feature.class);
     private final StoreFiles stores = new StoreFiles();
-    private final List<Integer> ports = FreePorts.find("127.0.0.1", 4, List.of());
+    private final List<Integer> ports = OwnPorts.next(4);
     private final List<String> lines = new ArrayList<>();
     private final List<Credential> credentials = new ArrayList<>();
     private final ServerSocket stranger = new ServerSocket();

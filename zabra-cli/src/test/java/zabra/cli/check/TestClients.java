@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.Login;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.network.sasl.SaslLogin;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
-import zabra.tools.dev.FreePorts;
 
 /** Tries whether a client gets into a server on this machine. */
 final class TestClients {
@@ -45,6 +44,6 @@ final class TestClients {
     }
 
     static int freePort() throws IOException {
-        return FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
+        return OwnPorts.next();
     }
 }

@@ -3,7 +3,6 @@ package zabra.network.quorum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.fixtures.OwnPorts;
 import zabra.peer.network.ElectionOptions;
 import zabra.peer.network.LinkOptions;
 import zabra.peer.network.NetworkOptions;
@@ -20,8 +20,8 @@ import zabra.protocol.quorum.PeerAddress;
 import zabra.protocol.quorum.PeerState;
 
 /**
- * Some servers' networks in one process, on the loopback and on ports of the system's choice. Which
- * those are the others learn from the config, which is always that of now.
+ * Some servers' networks in one process, on the loopback and on free ports. Which those are the
+ * others learn from the config, which is always that of now.
  */
 final class TestEnsemble implements AutoCloseable {
     static final QuorumOptions OPTIONS = options(10_000, 64, 64L << 20, 64L << 20);
@@ -96,13 +96,7 @@ final class TestEnsemble implements AutoCloseable {
 
     /** Names a server that does not run, and listens nowhere. */
     void absent(long sid) {
-        // Both are open at once, so that they differ.
-        try (ServerSocket quorum = anyPort();
-                ServerSocket election = anyPort()) {
-            members.put(sid, member(sid, quorum.getLocalPort(), election.getLocalPort()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        played(sid, freePort(), freePort());
     }
 
     /** Names a server that listens on these ports, played by the test. */
@@ -166,15 +160,19 @@ final class TestEnsemble implements AutoCloseable {
     }
 
     private static PeerAddress any() {
-        return new PeerAddress(HOST, 0);
+        return new PeerAddress(HOST, freePort());
     }
 
     private static Member member(long sid, int quorumPort, int electionPort) {
         return Member.parse(sid, HOST + ":" + quorumPort + ":" + electionPort);
     }
 
-    private static ServerSocket anyPort() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    private static int freePort() {
+        try {
+            return OwnPorts.next();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ConnectString;
+import zabra.fixtures.OwnPorts;
 import zabra.server.checklist.Assessment;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
@@ -30,7 +31,6 @@ import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.FoundMembers;
 import zabra.tools.connect.Purpose;
 import zabra.tools.connect.ServerAddress;
-import zabra.tools.dev.FreePorts;
 import zabra.tools.status.StatusText;
 
 /** Ensembles as their servers describe them. */
@@ -226,7 +226,7 @@ class EnsembleCheckTest {
                                 "sslQuorum=true",
                                 "ssl.quorum.keyStore.location=k.pem",
                                 line));
-        List<Integer> ports = FreePorts.find("127.0.0.1", 6, List.of());
+        List<Integer> ports = OwnPorts.next(6);
         servers.forEach((sid, server) ->
                 lines.add(
                         "server.%d=127.0.0.1:%d:%d;%s"

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.peer.tenant.LimitRule;
 import zabra.protocol.Acl;
 import zabra.server.ZabraServer;
@@ -35,7 +36,6 @@ import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.Purpose;
-import zabra.tools.dev.FreePorts;
 import zabra.tree.acl.DigestAuthProvider;
 
 /** Reports of an ensemble in which the servers 1 and 258 run, and 3 is down. */
@@ -53,7 +53,7 @@ final class EnsembleReportsTest {
     @BeforeAll
     static void start() throws Exception {
         // Without the fast failover, a slow machine does not cost the two servers their quorum.
-        ports = FreePorts.find("127.0.0.1", 9, List.of());
+        ports = OwnPorts.next(9);
         for (int sid : SIDS.subList(0, 2)) {
             Path data = Files.createDirectory(home.resolve("s" + sid));
             Files.writeString(data.resolve("myid"), sid + "\n");

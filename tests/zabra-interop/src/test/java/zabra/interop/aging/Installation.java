@@ -18,13 +18,13 @@ import javax.net.ssl.SSLSocket;
 import javax.security.auth.Subject;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.ensemble.Ensemble;
 import zabra.interop.ensemble.Member;
 import zabra.interop.ensemble.Network;
 import zabra.interop.server.Authority;
 import zabra.interop.server.JavaCommand;
 import zabra.interop.server.Kdc;
-import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 

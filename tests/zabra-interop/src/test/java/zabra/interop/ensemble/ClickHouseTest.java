@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.server.Await;
 import zabra.interop.server.FourLetterWord;
-import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 

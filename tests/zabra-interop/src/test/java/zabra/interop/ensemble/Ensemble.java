@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.server.Await;
-import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 

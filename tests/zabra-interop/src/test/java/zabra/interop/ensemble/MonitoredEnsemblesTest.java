@@ -14,9 +14,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.monitoring.Comparison;
 import zabra.interop.monitoring.MonitoredServer;
-import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import zabra.interop.server.OwnPorts;
+import zabra.fixtures.OwnPorts;
 
 /**
  * Every connection between two servers of an ensemble, each way through {@link Relay}s, so that

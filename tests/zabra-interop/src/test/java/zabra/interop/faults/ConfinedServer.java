@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.server.Await;
 import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.JavaCommand;
-import zabra.interop.server.OwnPorts;
 
 /**
  * A server in a process that may be limited in how large a file it writes, as a full disk would

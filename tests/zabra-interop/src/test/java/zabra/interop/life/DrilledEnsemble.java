@@ -21,11 +21,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.baddays.Volume;
 import zabra.interop.server.Authority;
 import zabra.interop.server.Await;
 import zabra.interop.server.JavaCommand;
-import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 
 /**

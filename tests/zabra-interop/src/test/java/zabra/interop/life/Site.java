@@ -19,11 +19,11 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.kerby.kerberos.kerb.KrbException;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.ensemble.NamespaceNetwork;
 import zabra.interop.server.Authority;
 import zabra.interop.server.Digests;
 import zabra.interop.server.Kdc;
-import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerOptions;
 
 /**

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.server.Await;
-import zabra.interop.server.OwnPorts;
 import zabra.tools.backup.ObjectStore;
 
 /** A real S3 store on this machine. It needs {@code weed} on the PATH. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.interop.server.OwnPorts;
+import zabra.fixtures.OwnPorts;
 
 /** Types all shell commands of {@code docs/security.md} and then of {@code docs/logins.md}. */
 final class SecurityPageTest {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.interop.server.OwnPorts;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.interop.server.ServerProcess;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.apache.kerby.kerberos.kerb.server.KdcConfigKey;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
+import zabra.fixtures.OwnPorts;
 
 /** Kerberos for one test: a key distribution centre on a free port of the loopback interface. */
 public final class Kdc implements AutoCloseable {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import zabra.fixtures.OwnPorts;
 
 /**
  * A standalone server in a process of its own, on a free port of the loopback interface, with a

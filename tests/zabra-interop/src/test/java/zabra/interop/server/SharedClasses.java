@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import zabra.fixtures.OwnPorts;
 import zabra.interop.wire.RawClient;
 import zabra.interop.wire.Request;
 import zabra.protocol.OpCode;
