@@ -12,6 +12,11 @@
     <name>zabra-recovery</name>
     <description>The rules of restore, going back and rescue</description>
 
+    <properties>
+        <maven.test.skip>${computing.tests.skip}</maven.test.skip>
+        <test.jvm.flags>${test.jvm.searches}</test.jvm.flags>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>

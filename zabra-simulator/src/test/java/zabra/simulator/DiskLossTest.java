@@ -30,7 +30,13 @@ class DiskLossTest {
     @Tag("slow")
     @Test
     void aSurvivingDiskKeepsWhatItHadCommitted() {
-        assertThat(firstBroken(Tampering.NONE, 100).map(Outcome::report)).isEmpty();
+        assertThat(firstBroken(Tampering.NONE, 40).map(Outcome::report)).isEmpty();
+    }
+
+    @Tag("soak")
+    @Test
+    void aSurvivingDiskKeepsWhatItHadCommittedInManySeeds() {
+        assertThat(firstBroken(Tampering.NONE, 300).map(Outcome::report)).isEmpty();
     }
 
     @Tag("slow")

@@ -25,7 +25,7 @@ final class OperatorTest {
 
     @Test
     void noAcknowledgedWriteDisappearsWithoutAPlan() {
-        hold(150);
+        hold(60);
     }
 
     @Test

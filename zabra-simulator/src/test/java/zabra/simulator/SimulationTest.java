@@ -27,14 +27,14 @@ class SimulationTest {
     @Tag("slow")
     @Test
     void aServerAloneHoldsItsPromises() {
-        hold(1, 200, options -> options.withServers(1));
+        hold(1, 100, options -> options.withServers(1));
         assertThat(reached).containsKey(RareBranch.DISK_BEHIND);
     }
 
     @Tag("slow")
     @Test
     void threeServersHoldTheirPromises() {
-        hold(1, 700, options -> options.withServers(3));
+        hold(1, 200, options -> options.withServers(3));
         assertThat(reached)
                 .containsKeys(
                         RareBranch.TRUNCATION,
@@ -48,13 +48,13 @@ class SimulationTest {
     @Tag("slow")
     @Test
     void fiveServersHoldTheirPromises() {
-        hold(1, 300, options -> options.withServers(5));
+        hold(1, 60, options -> options.withServers(5));
     }
 
     @Tag("slow")
     @Test
     void recipesHoldTheirPromises() {
-        hold(1, 150, options -> options.withRecipes(true).withFaultyMillis(10_000));
+        hold(1, 50, options -> options.withRecipes(true).withFaultyMillis(10_000));
     }
 
     @Tag("slow")
@@ -63,6 +63,15 @@ class SimulationTest {
         SimulationOptions options = SimulationOptions.of(3).withRecipes(true);
         assertThat(new Simulation(options).run().traceHash())
                 .isEqualTo(new Simulation(options).run().traceHash());
+    }
+
+    @Tag("soak")
+    @Test
+    void moreSeedsHoldForEachSizeOfEnsemble() {
+        hold(1, 200, options -> options.withServers(1));
+        hold(1, 700, options -> options.withServers(3));
+        hold(1, 300, options -> options.withServers(5));
+        hold(1, 150, options -> options.withRecipes(true).withFaultyMillis(10_000));
     }
 
     @Tag("soak")

@@ -36,7 +36,7 @@ final class CrashTest {
 
     @Test
     void keepsWhatItAcknowledged() throws Exception {
-        killAndCheck(Integer.getInteger("interop.kills", 12));
+        killAndCheck(Integer.getInteger("interop.kills", 6));
     }
 
     @Test

@@ -38,7 +38,6 @@ import zabra.protocol.OpCode;
  */
 @Tag("alone")
 final class GreedyClientsTest {
-    private static final int SECONDS = Integer.getInteger("interop.greedy.seconds", 45);
     private static final int SEED = Integer.getInteger("interop.greedy.seed", 1);
     private static final int CLIENTS = 8;
     private static final int PURGE_SECONDS = 60;
@@ -65,6 +64,16 @@ final class GreedyClientsTest {
 
     @Test
     void noServerEndsAndModestClientsAreServed() throws Exception {
+        runFor(Integer.getInteger("interop.greedy.seconds", 15));
+    }
+
+    @Tag("soak")
+    @Test
+    void noServerEndsAndModestClientsAreServedForLong() throws Exception {
+        runFor(Integer.getInteger("interop.greedy.seconds", 300));
+    }
+
+    private void runFor(int seconds) throws Exception {
         try (Ensemble ensemble =
                 Ensemble.startDirect(directory, Ensemble.all(ServerKind.ZABRA, 3), SMALL)) {
             List<Step> steps = new ArrayList<>();
@@ -82,7 +91,7 @@ final class GreedyClientsTest {
             }
             try (ExecutorService threads = Executors.newCachedThreadPool()) {
                 steps.forEach(step -> threads.execute(() -> repeat(step)));
-                end.await(SECONDS, TimeUnit.SECONDS);
+                end.await(seconds, TimeUnit.SECONDS);
                 end.countDown();
             }
             for (RawClient client : modest) {
