@@ -60,7 +60,7 @@ final class AuthenticatedEnsembleTest {
     private static void eachKindLeads(Ensemble ensemble) throws Exception {
         Member reference = ensemble.member(3);
         ensemble.makeLeader(reference);
-        try (Load load = new Load(ensemble)) {
+        try (Load load = new Load(ensemble, Pace.CALM)) {
             load.awaitProgress(ensemble.members(), 20, "the time of the reference");
             reference.stop();
             assertThat(ensemble.leader().kind()).isEqualTo(ZABRA);
@@ -143,7 +143,7 @@ final class AuthenticatedEnsembleTest {
     void authenticationIsSwitchedOnWhileClientsWork() throws Exception {
         ServerOptions options = passwords("s3cret");
         try (Ensemble ensemble = Ensemble.startDirect(directory, MIXED, options);
-                Load load = new Load(ensemble)) {
+                Load load = new Load(ensemble, Pace.CALM)) {
             for (String step : List.of(ENABLE, PROVE, DEMAND)) {
                 options = options.with(step, "true");
                 for (Member member : ensemble.members()) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import zabra.interop.wire.RawClient;
 import zabra.interop.wire.Request;
 import zabra.protocol.OpCode;
@@ -17,16 +16,18 @@ import zabra.protocol.OpCode;
 final class BriefSessions implements Callable<Void> {
     private static final int SESSION_MILLIS = 3_000;
     private static final int EPHEMERAL = 1;
-    private static final long PAUSE_NANOS = 50_000_000;
+    private static final int PAUSE_MILLIS = 50;
 
     private final List<Integer> ports;
+    private final Pace pace;
     private final SplittableRandom random = new SplittableRandom(7);
     private final List<String> ended = new ArrayList<>();
     private final List<RawClient> silent = new ArrayList<>();
     private volatile boolean stopped;
     private int serial;
 
-    BriefSessions(List<Integer> ports) {
+    BriefSessions(List<Integer> ports, Pace pace) {
+        this.pace = pace;
         this.ports = List.copyOf(ports);
     }
 
@@ -47,7 +48,7 @@ final class BriefSessions implements Callable<Void> {
             } catch (IOException e) {
                 // What this session created is nobody's now.
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            pace.pause(PAUSE_MILLIS);
         }
         for (RawClient client : silent) {
             client.close();

@@ -20,12 +20,13 @@ import zabra.interop.wire.Request;
 abstract class Client implements Callable<Void> {
     private static final int SESSION_MILLIS = 100_000;
     private static final long PAUSE_NANOS = 20_000_000;
-    private static final long BETWEEN_NANOS = 2_000_000;
+    private static final int BETWEEN_MILLIS = 2;
     private static final int REPLY_MILLIS = 4_000;
     private static final int STAY = 300;
 
     private final String name;
     private final List<Integer> ports;
+    private final Pace pace;
     private final SplittableRandom random;
     private final AtomicLong done = new AtomicLong();
     private volatile boolean stopped;
@@ -33,7 +34,8 @@ abstract class Client implements Callable<Void> {
     private long lastZxid;
 
     /** With one of {@code ports} it stays, with more it moves now and then. */
-    Client(String name, List<Integer> ports) {
+    Client(String name, List<Integer> ports, Pace pace) {
+        this.pace = pace;
         this.name = name;
         this.ports = List.copyOf(ports);
         this.random = new SplittableRandom(name.hashCode());
@@ -78,9 +80,9 @@ abstract class Client implements Callable<Void> {
                 boolean fresh = session == null;
                 session = client.session();
                 begin(client, fresh);
-                for (int i = 0; !stopped && (ports.size() == 1 || i < STAY); i++) {
+                for (int i = 0; !stopped && (ports.size() == 1 || i < pace.steps(STAY)); i++) {
                     work(client);
-                    LockSupport.parkNanos(BETWEEN_NANOS);
+                    pace.pause(BETWEEN_MILLIS);
                 }
             } catch (IOException e) {
                 lost = e;

@@ -6,7 +6,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -22,15 +21,17 @@ final class CuratorPair implements AutoCloseable {
     private static final String LOCK = "/curator-lock";
     private static final int SESSION_MILLIS = 100_000;
     private static final int CONNECTION_MILLIS = 15_000;
-    private static final long PAUSE_NANOS = 20_000_000;
+    private static final int PAUSE_MILLIS = 20;
 
+    private final Pace pace;
     private final CuratorFramework one;
     private final CuratorFramework two;
     private final AtomicInteger inside = new AtomicInteger();
     private final AtomicLong acknowledged = new AtomicLong();
     private volatile boolean stopped;
 
-    CuratorPair(String connectString) throws Exception {
+    CuratorPair(String connectString, Pace pace) throws Exception {
+        this.pace = pace;
         one = client(connectString);
         two = client(connectString);
         one.create().orSetData().forPath(COUNTER, bytes(0));
@@ -78,7 +79,7 @@ final class CuratorPair implements AutoCloseable {
             } catch (Exception e) {
                 // A connection was lost on the way; the lock's znode is Curator's to remove.
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            pace.pause(PAUSE_MILLIS);
         }
         return null;
     }

@@ -25,14 +25,14 @@ final class Drill implements AutoCloseable {
     }
 
     Drill(Path directory, List<ServerKind> kinds, ServerOptions options) throws Exception {
-        this(Ensemble.start(directory, kinds, options, List.of()));
+        this(Ensemble.start(directory, kinds, options, List.of()), Pace.BUSY);
     }
 
     /** Starts the load. The ensemble ends with this. */
-    Drill(Ensemble ensemble) throws Exception {
+    Drill(Ensemble ensemble, Pace pace) throws Exception {
         this.ensemble = ensemble;
         try {
-            load = new Load(ensemble);
+            load = new Load(ensemble, pace);
             load.awaitProgress(ensemble.members(), 20, "fair weather");
         } catch (Exception | AssertionError e) {
             ensemble.close();

@@ -6,7 +6,6 @@ import static zabra.interop.server.ServerKind.ZABRA;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Authority;
@@ -14,7 +13,6 @@ import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 
 /** Servers that speak TLS to one another: ours, and one of the reference. */
-@Tag("alone")
 final class EncryptedEnsembleTest {
     private static final List<ServerKind> MIXED = List.of(ZABRA, ZABRA, REFERENCE);
     private static final String SPEAK = "sslQuorum";
@@ -37,7 +35,7 @@ final class EncryptedEnsembleTest {
     void serversOfBothKindsUnderstandOneAnotherWhoeverLeads() throws Exception {
         ServerOptions options = stores().with(SPEAK, "true");
         try (Ensemble ensemble = Ensemble.startDirect(directory, MIXED, options);
-                Load load = new Load(ensemble)) {
+                Load load = new Load(ensemble, Pace.CALM)) {
             Member reference = ensemble.member(3);
             ensemble.makeLeader(reference);
             load.awaitProgress(ensemble.members(), 20, "the time of the reference");
@@ -62,7 +60,7 @@ final class EncryptedEnsembleTest {
                         before.with(BOTH, "true").with(SPEAK, "true"),
                         before.with(SPEAK, "true"));
         try (Ensemble ensemble = Ensemble.startDirect(directory, MIXED, before);
-                Load load = new Load(ensemble)) {
+                Load load = new Load(ensemble, Pace.CALM)) {
             for (ServerOptions step : steps) {
                 for (Member member : ensemble.members()) {
                     member.stop();

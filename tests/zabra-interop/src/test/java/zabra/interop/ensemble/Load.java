@@ -36,23 +36,23 @@ final class Load implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<Void>> running = new ArrayList<>();
 
-    Load(Ensemble ensemble) throws Exception {
+    Load(Ensemble ensemble, Pace pace) throws Exception {
         this.ensemble = ensemble;
         List<Integer> ports = ensemble.ports();
         for (Member member : ensemble.members()) {
-            Writer writer = new Writer("w" + member.id(), List.of(member.port()), history);
+            Writer writer = new Writer("w" + member.id(), List.of(member.port()), pace, history);
             pinned.put(member.id(), writer);
             writers.add(writer);
         }
         for (int i = 0; i < ROAMING; i++) {
-            writers.add(new Writer("roaming" + i, ports, history));
+            writers.add(new Writer("roaming" + i, ports, pace, history));
         }
         try (RawClient client = RawClient.connect(ensemble.leader().port(), SESSION_MILLIS)) {
             Writer.prepare(client, writers.stream().map(Client::name).toList());
             client.closeSession();
         }
-        brief = new BriefSessions(ports);
-        curator = ensemble.knowsCurator() ? new CuratorPair(ensemble.connectString()) : null;
+        brief = new BriefSessions(ports, pace);
+        curator = ensemble.knowsCurator() ? new CuratorPair(ensemble.connectString(), pace) : null;
         writers.forEach(writer -> running.add(threads.submit(writer)));
         running.add(threads.submit(brief));
         if (curator != null) {

@@ -58,7 +58,7 @@ final class MemberChangeTest {
                 ensemble.start(ensemble.member(id));
             }
             ensemble.awaitAll();
-            Load load = new Load(ensemble);
+            Load load = new Load(ensemble, Pace.BUSY);
             BlockingQueue<WatchedEvent> events = new ArrayBlockingQueue<>(8);
             Stat before = new Stat();
             admin.getConfig(events::add, before);

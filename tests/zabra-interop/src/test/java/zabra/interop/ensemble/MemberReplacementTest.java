@@ -69,7 +69,7 @@ class MemberReplacementTest {
             try (RawClient client = RawClient.connect(ensemble.leader().port(), SESSION_MILLIS)) {
                 client.succeed(Request.create(PROBE, null, 0));
             }
-            Load load = new Load(ensemble);
+            Load load = new Load(ensemble, Pace.BUSY);
             Probe probe = new Probe(PROBE, ensemble.ports(), 0);
             Future<Void> probing = threads.submit(probe);
             int rounds = Integer.getInteger("interop.rounds", 1);

@@ -20,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,6 @@ import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.ServerKind;
 
 /** Types the commands of {@code docs/migration.md} on servers of ZooKeeper that are in use. */
-@Tag("alone")
 final class MigrationPageTest {
     private static final Map<ServerKind, String> LABELS =
             Map.of(ZABRA, "forward", REFERENCE, "back");
@@ -74,7 +72,7 @@ final class MigrationPageTest {
         try (Ensemble ensemble =
                         Ensemble.startDirect(
                                 directory, Ensemble.all(REFERENCE, 3), Ensemble.quick());
-                Load load = new Load(ensemble);
+                Load load = new Load(ensemble, Pace.CALM);
                 ExecutorService threads = Executors.newCachedThreadPool();
                 LatchPair latch = new LatchPair(ensemble.connectString())) {
             for (Member member : ensemble.members()) {

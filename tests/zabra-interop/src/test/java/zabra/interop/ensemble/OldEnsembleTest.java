@@ -45,7 +45,7 @@ final class OldEnsembleTest {
                         .withVersion(version)
                         .withProperty("zookeeper.jmx.log4j.disable", "true");
         List<ServerKind> kinds = Ensemble.all(REFERENCE, 3);
-        try (Drill drill = new Drill(Ensemble.startDirect(directory, kinds, options))) {
+        try (Drill drill = new Drill(Ensemble.startDirect(directory, kinds, options), Pace.CALM)) {
             Ensemble ensemble = drill.ensemble();
             for (ServerKind next : List.of(ZABRA, REFERENCE)) {
                 for (Member member : ensemble.members()) {

@@ -29,8 +29,8 @@ final class Writer extends Client {
     private final Map<String, Long> lastRead = new HashMap<>();
     private int serial;
 
-    Writer(String name, List<Integer> ports, History history) {
-        super(name, ports);
+    Writer(String name, List<Integer> ports, Pace pace, History history) {
+        super(name, ports, pace);
         this.history = history;
     }
 

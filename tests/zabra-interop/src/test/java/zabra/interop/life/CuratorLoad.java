@@ -16,8 +16,7 @@ public final class CuratorLoad {
     static final String SESSION_LOST = "the session is lost";
     static final String SERVERS = "servers: ";
 
-    /** The system property for the pause after each write. */
-    static final String PAUSE_MILLIS = "load.pauseMillis";
+    private static final long PAUSE_NANOS = 100_000_000;
 
     private CuratorLoad() {}
 
@@ -52,7 +51,7 @@ public final class CuratorLoad {
             } catch (Exception e) {
                 System.out.println("unknown outcome: " + e);
             }
-            LockSupport.parkNanos(Long.getLong(PAUSE_MILLIS, 20) * 1_000_000);
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 }

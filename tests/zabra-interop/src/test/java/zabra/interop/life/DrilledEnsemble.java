@@ -137,13 +137,10 @@ final class DrilledEnsemble {
         }
         awaitServers();
         launch(BACKUP, shell(witness, "exec zabra backup zoo.cfg --to ../store"), "backup.log");
-        Map<String, String> properties = site.clientProperties(Site.CLIENTS);
-        properties.put(
-                CuratorLoad.PAUSE_MILLIS, System.getProperty(CuratorLoad.PAUSE_MILLIS, "20"));
         List<String> writer =
                 JavaCommand.ofTest(
                         CuratorLoad.class,
-                        properties,
+                        site.clientProperties(Site.CLIENTS),
                         List.of(site.connectString(MEMBERS), "writer" + ++writers + "-"));
         launch(Site.CLIENTS, site.command(Site.CLIENTS, writer), "writer.log");
         awaitWrites();
@@ -317,7 +314,7 @@ final class DrilledEnsemble {
     }
 
     void await(String what, Callable<Boolean> condition) {
-        Await.until(what + "; see " + directory, TIMEOUT, Duration.ofMillis(700), condition);
+        Await.until(what + "; see " + directory, TIMEOUT, Duration.ofMillis(300), condition);
     }
 
     private ProcessBuilder shell(int id, String line) {

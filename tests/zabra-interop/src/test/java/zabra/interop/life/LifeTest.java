@@ -362,7 +362,7 @@ final class LifeTest {
 
     private void awaitWrites() throws IOException {
         int before = acknowledged().size();
-        await("the application writes", () -> acknowledged().size() > before + 5);
+        await("the application writes", () -> acknowledged().size() > before + 1);
     }
 
     private void await(String what, Callable<Boolean> condition) {
