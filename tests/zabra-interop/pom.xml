@@ -239,7 +239,7 @@
     </build>
 
     <profiles>
-        <!-- All tests without the tag soak: two classes at a time, then those with the tag alone. -->
+        <!-- All tests without the tag soak: three classes at a time, then those with the tag alone. -->
         <profile>
             <id>interop</id>
             <properties>
@@ -256,7 +256,7 @@
                                 <id>default-test</id>
                                 <configuration>
                                     <excludedGroups>alone,soak</excludedGroups>
-                                    <forkCount>2</forkCount>
+                                    <forkCount>3</forkCount>
                                     <!-- LifeTest takes longest, so it must start early. -->
                                     <runOrder>reversealphabetical</runOrder>
                                 </configuration>

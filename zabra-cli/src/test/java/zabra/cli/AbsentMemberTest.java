@@ -32,10 +32,7 @@ final class AbsentMemberTest {
         servers =
                 new InProcessEnsemble(
                         home,
-                        _ ->
-                                List.of(
-                                        "failover.timeoutMs=0",
-                                        "load.administrators=" + InProcessEnsemble.digest("ann")));
+                        _ -> List.of("load.administrators=" + InProcessEnsemble.digest("ann")));
     }
 
     @AfterEach

@@ -223,6 +223,35 @@ final class ReloadCommandTest {
     }
 
     @Test
+    void theStatusAndAReloadWorkBeforeAndAfterAFastFailover() throws Exception {
+        start(3, "4lw.commands.whitelist=*");
+        assertThat(ReloadSite.eventually(() -> monitor(1).contains("failover_timeout_ms\t500\n")))
+                .isTrue();
+        assertExit(0, site.reload("maxClientCnxns=7", "--all"));
+        assertThat(ReloadSite.eventually(() -> status().contains("1 more server may fail")))
+                .isTrue();
+
+        // The commands run beside server 1, so that server must stay.
+        int leader = 3;
+        assertExit(0, site.servers.runLocally("ensemble lead 3 --local"));
+        site.servers.stop(leader);
+        assertThat(ReloadSite.eventually(() -> status().startsWith("At risk."))).isTrue();
+        site.servers.start(leader);
+        assertExit(0, site.reload("maxClientCnxns=8", "--all"));
+        assertThat(conf(leader)).contains("maxClientCnxns=8");
+        assertThat(ReloadSite.eventually(() -> status().contains("1 more server may fail")))
+                .isTrue();
+    }
+
+    private String monitor(int sid) throws IOException {
+        return site.servers.ask(sid, "mntr");
+    }
+
+    private String status() {
+        return site.servers.runLocally("status").out();
+    }
+
+    @Test
     void allStopsAtTheFirstFailureAndNeedsNoQuorum() throws Exception {
         start(3, "");
         assertExit(

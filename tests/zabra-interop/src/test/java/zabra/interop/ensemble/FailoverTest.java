@@ -14,13 +14,22 @@ import zabra.interop.server.ServerOptions;
  * Kills and freezes the leader under Curator clients with the shortest session timeout, {@code
  * -Dinterop.failovers} times, and moves it {@code -Dinterop.moves} times.
  */
-@Tag("alone")
 final class FailoverTest extends LatchedEnsemble {
 
     @Test
     void clientsOfHealthyServersStayConnected() throws Exception {
-        int failovers = Integer.getInteger("interop.failovers", 2);
-        try (Ensemble ensemble = start()) {
+        failOver(LONG_TICK_MILLIS, Integer.getInteger("interop.failovers", 2));
+    }
+
+    /** Sessions of four seconds need a machine that does nothing else. */
+    @Tag("soak")
+    @Test
+    void clientsOfHealthyServersStayConnectedWithTheUsualTicks() throws Exception {
+        failOver(2_000, Integer.getInteger("interop.failovers", 20));
+    }
+
+    private void failOver(int tickMillis, int failovers) throws Exception {
+        try (Ensemble ensemble = start(withTicks(tickMillis))) {
             connectClients(ensemble);
             int disconnects = 0;
             for (int i = 0; i < failovers; i++) {
@@ -46,7 +55,7 @@ final class FailoverTest extends LatchedEnsemble {
     @Test
     void aMovedLeaderDisconnectsNobodyAndTakesNoLatchAway() throws Exception {
         int moves = Integer.getInteger("interop.moves", 2);
-        try (Ensemble ensemble = start()) {
+        try (Ensemble ensemble = startWithSteadyLeader()) {
             connectClients(ensemble);
             for (LatchedWriter client : clients.values()) {
                 client.watch();
@@ -97,7 +106,8 @@ final class FailoverTest extends LatchedEnsemble {
         }
         awaitWritesAndLatch(clients.values());
         Member leader = ensemble.leader();
-        List<LatchedWriter> healthy = ensemble.followers().stream().map(clients::get).toList();
+        List<LatchedWriter> healthy =
+                ensemble.members().stream().filter(one -> one != leader).map(clients::get).toList();
         int before = healthy.stream().mapToInt(LatchedWriter::disconnects).sum();
         work();
         if (freeze) {

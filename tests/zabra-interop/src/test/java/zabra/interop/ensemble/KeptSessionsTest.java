@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Await;
@@ -24,9 +23,9 @@ import zabra.protocol.RequestHeader;
 import zabra.protocol.Zxid;
 
 /** A blocked port, a busy link and the migration of a quiet ensemble cost no client its session. */
-@Tag("alone")
 final class KeptSessionsTest {
     private static final int LONG_MILLIS = 120_000;
+    private static final int SHORT_MILLIS = 12_000;
     private static final int EPHEMERAL = 1;
     private static final Request LOGIN =
             Request.auth("digest", "app:secret".getBytes(StandardCharsets.UTF_8));
@@ -61,7 +60,7 @@ final class KeptSessionsTest {
         List<RawClient> clients = new ArrayList<>();
         // A busy machine must not cause an election.
         ServerOptions options =
-                Ensemble.quick().with("tickTime", "2000").with("failover.timeoutMs", "4000");
+                Ensemble.quick().with("tickTime", "5000").with("failover.timeoutMs", "15000");
         try (Ensemble ensemble = startWithObserver(options)) {
             Member leader = ensemble.leader();
             Member wanted = ensemble.followers().getFirst();
@@ -104,20 +103,22 @@ final class KeptSessionsTest {
         ServerOptions options =
                 Ensemble.quick()
                         .with("syncLimit", "120")
+                        .with("failover.timeoutMs", "4000")
                         .withProperty("zookeeper.enforce.auth.enabled", "true")
                         .withProperty("zookeeper.enforce.auth.schemes", "digest");
         try (Ensemble ensemble = startWithObserver(options);
-                RawClient first = logIn(RawClient.connect(ensemble.member(4).port(), 5_000))) {
+                RawClient first =
+                        logIn(RawClient.connect(ensemble.member(4).port(), SHORT_MILLIS))) {
             Member leader = ensemble.leader();
             first.succeed(Request.create("/lock", null, EPHEMERAL));
-            Handshake again = Handshake.reattach(first.session(), first.lastZxid(), 5_000);
+            Handshake again = Handshake.reattach(first.session(), first.lastZxid(), SHORT_MILLIS);
             network.cutQuorumPort(4, leader.id());
             awaitExpiry(leader, 1_000);
             first.succeed(exists("/lock"));
 
             var returning = new FutureTask<>(() -> keepTrying(ensemble.member(4), again));
             Thread.ofVirtual().start(returning);
-            awaitExpiry(leader, 6_000);
+            awaitExpiry(leader, SHORT_MILLIS + 1_000);
             network.heal();
 
             try (RawClient second = returning.get()) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -22,23 +23,42 @@ import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 
-/** Three servers, each with a Curator client that writes and competes for one latch. */
+/**
+ * Three servers, each with a Curator client that writes and competes for one latch. The clients
+ * have the shortest session timeout that the servers allow, which is two ticks.
+ */
 @SuppressWarnings("try") // ZooKeeper.close throws InterruptedException.
 abstract class LatchedEnsemble {
     static final long PAUSE_NANOS = 20_000_000;
-    private static final int WRITES_BETWEEN = 300;
+    private static final int WRITES_BETWEEN = 100;
+
+    /**
+     * A server keeps its clients through an election for one tick. With ticks of this length, a
+     * busy machine disconnects no client.
+     */
+    static final int LONG_TICK_MILLIS = 6_000;
 
     @TempDir Path directory;
     final Map<Member, LatchedWriter> clients = new LinkedHashMap<>();
 
-    Ensemble start() {
-        ServerOptions options =
-                ServerOptions.defaults()
-                        .with("tickTime", "2000")
-                        .with("initLimit", "10")
-                        .with("syncLimit", "5")
-                        .with("minSessionTimeout", "4000");
+    private int sessionMillis;
+
+    /** The options of servers that have the default {@code failover.timeoutMs}. */
+    static ServerOptions withTicks(int tickMillis) {
+        return ServerOptions.defaults()
+                .with("tickTime", Integer.toString(tickMillis))
+                .with("initLimit", "10")
+                .with("syncLimit", "5");
+    }
+
+    Ensemble start(ServerOptions options) {
+        sessionMillis = 2 * Integer.parseInt(options.config().get("tickTime"));
         return Ensemble.startDirect(directory, Ensemble.all(ServerKind.ZABRA, 3), options);
+    }
+
+    /** For a test that expects the same leader throughout: a busy machine causes no election. */
+    Ensemble startWithSteadyLeader() {
+        return start(withTicks(5 * LONG_TICK_MILLIS).with("failover.timeoutMs", "15000"));
     }
 
     void connectClients(Ensemble ensemble) throws Exception {
@@ -47,7 +67,7 @@ abstract class LatchedEnsemble {
                     LatchedWriter.PARENT, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         for (Member member : ensemble.members()) {
-            clients.put(member, new LatchedWriter(member));
+            clients.put(member, new LatchedWriter(member, sessionMillis));
         }
     }
 
@@ -62,18 +82,27 @@ abstract class LatchedEnsemble {
         Map<LatchedWriter, Integer> goals = new HashMap<>();
         some.forEach(client -> goals.put(client, client.acknowledged().size() + WRITES_BETWEEN));
         long deadline = System.nanoTime() + Ensemble.PATIENCE.toNanos();
-        while (some.stream().anyMatch(client -> client.acknowledged().size() < goals.get(client))
-                || some.stream().noneMatch(LatchedWriter::holdsLatch)) {
+        BooleanSupplier isWriting =
+                () -> some.stream().anyMatch(one -> one.acknowledged().size() < goals.get(one));
+        while (isWriting.getAsBoolean() || some.stream().noneMatch(LatchedWriter::holdsLatch)) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("no writes, or nobody holds the latch");
             }
-            work();
+            if (isWriting.getAsBoolean()) {
+                work();
+            } else {
+                assertOneHolderAtMost();
+            }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
-    void work() throws Exception {
+    private void assertOneHolderAtMost() {
         assertThat(clients.values()).filteredOn(LatchedWriter::holdsLatch).hasSizeLessThan(2);
+    }
+
+    void work() throws Exception {
+        assertOneHolderAtMost();
         for (LatchedWriter client : clients.values()) {
             client.write();
         }

@@ -25,7 +25,6 @@ import org.apache.zookeeper.ZooDefs;
 final class LatchedWriter implements AutoCloseable {
     static final String PARENT = "/items";
 
-    private static final int SESSION_MILLIS = 4_000;
     private static final int IN_FLIGHT_MAX = 16;
 
     private final int id;
@@ -43,14 +42,14 @@ final class LatchedWriter implements AutoCloseable {
     private final Watcher watcher = this::changed;
     private int sent;
 
-    LatchedWriter(Member server) throws Exception {
+    LatchedWriter(Member server, int sessionMillis) throws Exception {
         id = server.id();
         curator =
                 CuratorFrameworkFactory.builder()
                         .connectString("127.0.0.1:" + server.port())
                         .ensembleTracker(false)
-                        .sessionTimeoutMs(SESSION_MILLIS)
-                        .connectionTimeoutMs(SESSION_MILLIS)
+                        .sessionTimeoutMs(sessionMillis)
+                        .connectionTimeoutMs(sessionMillis)
                         .retryPolicy(new RetryForever(100))
                         .build();
         curator.getConnectionStateListenable()

@@ -20,32 +20,39 @@ import zabra.tools.data.DataLocation;
 import zabra.tools.reload.ReloadRun;
 
 /** Reloads good, wrong and half-written files under Curator's latches. */
-@Tag("alone")
 final class ReloadUnderLoadTest extends LatchedEnsemble {
-    private static final int RELOADS = Integer.getInteger("interop.reloads", 200);
-
     private final long seed = Long.getLong("interop.seed", 1);
     private final Random random = new Random(seed);
     private int refused;
 
     @Test
     void noClientIsDisconnectedAndNothingGrows() throws Exception {
-        try (Ensemble ensemble = start()) {
+        reloadUnderLoad(Integer.getInteger("interop.reloads", 90));
+    }
+
+    @Tag("soak")
+    @Test
+    void noClientIsDisconnectedAndNothingGrowsForLong() throws Exception {
+        reloadUnderLoad(Integer.getInteger("interop.reloads", 1_000));
+    }
+
+    private void reloadUnderLoad(int reloads) throws Exception {
+        try (Ensemble ensemble = startWithSteadyLeader()) {
             connectClients(ensemble);
             for (LatchedWriter client : clients.values()) {
                 client.watch();
             }
             awaitWritesAndLatch(clients.values());
             List<LatchedWriter> holder = holders();
-            for (int i = 0; i < RELOADS; i++) {
+            for (int i = 0; i < reloads; i++) {
                 work();
                 reload(ensemble.member(1 + i % 3));
                 assertThat(holders()).as("seed %s", seed).isEqualTo(holder);
             }
             awaitWritesAndLatch(clients.values());
             System.out.printf(
-                    "%d reloads, %d refused, %d writes%n", RELOADS, refused, checkWrites(ensemble));
-            assertThat(refused).isBetween(RELOADS / 4, RELOADS * 3 / 4);
+                    "%d reloads, %d refused, %d writes%n", reloads, refused, checkWrites(ensemble));
+            assertThat(refused).isBetween(reloads / 4, reloads * 3 / 4);
             assertThat(clients.values())
                     .allMatch(client -> client.disconnects() == 0)
                     .flatMap(LatchedWriter::problems)

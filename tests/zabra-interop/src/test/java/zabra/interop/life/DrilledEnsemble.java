@@ -114,7 +114,7 @@ final class DrilledEnsemble {
                 sed -i "/^ssl.quorum.trust/s,=.*,=$PWD/trust.pem,; /^reconfigEnabled/d" zoo.cfg
                 cat >> zoo.cfg <<END
                 dataLogDir=$PWD/log
-                failover.timeoutMs=5000
+                failover.timeoutMs=15000
                 cluster.name=prod
                 db.autocreate=agreed
                 member.zone=zone$ID
