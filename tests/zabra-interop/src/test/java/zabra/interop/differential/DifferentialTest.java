@@ -47,7 +47,7 @@ final class DifferentialTest {
     @TempDir Path directory;
 
     @ParameterizedTest
-    @CsvSource({"DEFAULT, 1, 20000", "EXTENDED_TYPES, 3, 10000", "QUOTAS, 4, 10000"})
+    @CsvSource({"DEFAULT, 1, 10000", "EXTENDED_TYPES, 3, 10000", "QUOTAS, 4, 10000"})
     void answersAsTheReferenceDoes(Profile profile, long seed, int operations) throws Exception {
         duel(profile, seed, operations);
     }

@@ -58,12 +58,10 @@ final class DataDirectoryTest {
         ServerOptions options = options(compression);
         try (ServerProcess server = ServerProcess.start(writer, directory, options)) {
             Handshake.Session session = Population.fill(server.port(), "/one");
-            if (content != Content.LOG) {
+            if (content == Content.BOTH) {
                 // A server that starts writes a snapshot of what it found.
                 server.stop();
                 server.start(writer, options);
-            }
-            if (content == Content.BOTH) {
                 Population.fill(server.port(), "/two");
             }
             SortedMap<String, String> written =

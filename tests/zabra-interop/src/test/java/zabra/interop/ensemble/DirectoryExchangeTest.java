@@ -28,7 +28,7 @@ final class DirectoryExchangeTest {
     @EnumSource(ServerKind.class)
     void theOtherProductGoesOnWithTheLeadersDirectory(ServerKind kind) throws Exception {
         ServerKind other = kind == ServerKind.ZABRA ? ServerKind.REFERENCE : ServerKind.ZABRA;
-        try (Drill drill = new Drill(directory, Ensemble.all(kind, 3))) {
+        try (Drill drill = new Drill(directory, Ensemble.all(kind, 3), Pace.BUSY)) {
             Ensemble ensemble = drill.ensemble();
             for (Ending ending : Ending.values()) {
                 Member leader = ensemble.leader();

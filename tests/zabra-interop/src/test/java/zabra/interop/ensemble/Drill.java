@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import zabra.interop.server.ServerKind;
-import zabra.interop.server.ServerOptions;
 
 /**
  * An ensemble under load that faults strike one after another; after each it must be whole again.
@@ -15,22 +14,20 @@ final class Drill implements AutoCloseable {
     private static final int MORE_MAX = 150;
 
     private final Ensemble ensemble;
+    private final Pace pace;
     private final Load load;
     private final long begun = System.nanoTime();
     private int struck;
 
     /** Starts servers of these kinds and the load. */
-    Drill(Path directory, List<ServerKind> kinds) throws Exception {
-        this(directory, kinds, Ensemble.quick());
-    }
-
-    Drill(Path directory, List<ServerKind> kinds, ServerOptions options) throws Exception {
-        this(Ensemble.start(directory, kinds, options, List.of()), Pace.BUSY);
+    Drill(Path directory, List<ServerKind> kinds, Pace pace) throws Exception {
+        this(Ensemble.start(directory, kinds, Ensemble.quick(), List.of()), pace);
     }
 
     /** Starts the load. The ensemble ends with this. */
     Drill(Ensemble ensemble, Pace pace) throws Exception {
         this.ensemble = ensemble;
+        this.pace = pace;
         try {
             load = new Load(ensemble, pace);
             load.awaitProgress(ensemble.members(), 20, "fair weather");
@@ -50,7 +47,8 @@ final class Drill implements AutoCloseable {
         say(words);
         fault.strike(ensemble);
         if (fault.kind() != Fault.Kind.KILL_ALL) {
-            load.awaitProgress(fault.bystanders(ensemble), 1 + random.nextInt(MORE_MAX), words);
+            load.awaitProgress(
+                    fault.bystanders(ensemble), 1 + random.nextInt(pace.steps(MORE_MAX)), words);
         }
         if (random.nextBoolean()) {
             fault.awaitNoticed();

@@ -28,7 +28,8 @@ final class EnsembleFaultTest {
     private void strike(int faults, int servers) throws Exception {
         long seed = Long.getLong("interop.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
-        try (Drill drill = new Drill(directory, Ensemble.all(ServerKind.underTest(), servers))) {
+        try (Drill drill =
+                new Drill(directory, Ensemble.all(ServerKind.underTest(), servers), Pace.BUSY)) {
             drill.say("seed " + seed);
             for (int i = 0; i < faults; i++) {
                 drill.strike(Fault.any(drill.ensemble(), i, random), random);

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.hostile.GreedyClient;
+import zabra.interop.hostile.GreedyClient.Greed;
 import zabra.interop.server.Await;
 import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.JavaCommand;
@@ -55,6 +58,7 @@ final class GreedyClientsTest {
     @TempDir Path directory;
 
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
+    private final Queue<Greed> untried = new ConcurrentLinkedQueue<>(List.of(Greed.values()));
     private final CountDownLatch end = new CountDownLatch(1);
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
@@ -87,12 +91,20 @@ final class GreedyClientsTest {
                 steps.add(() -> operate(member));
             }
             for (int i = 0; i < CLIENTS; i++) {
-                steps.add(new GreedyClient(100L * SEED + i, ensemble.ports(), counts)::next);
+                GreedyClient client = new GreedyClient(100L * SEED + i, ensemble.ports(), counts);
+                steps.add(() -> client.next(untried));
             }
             try (ExecutorService threads = Executors.newCachedThreadPool()) {
                 steps.forEach(step -> threads.execute(() -> repeat(step)));
                 end.await(seconds, TimeUnit.SECONDS);
-                end.countDown();
+                try {
+                    Await.until(
+                            "each kind of greed has begun",
+                            Ensemble.PATIENCE,
+                            () -> untried.isEmpty() || end.getCount() == 0);
+                } finally {
+                    end.countDown();
+                }
             }
             for (RawClient client : modest) {
                 client.close();

@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,14 +59,25 @@ final class MigrationPageTest {
         commands.replaceAll((_, typed) -> typed.replace("--wait=60", "--wait=240"));
     }
 
-    /**
-     * Locks, a latch, ephemerals, watches and writers go on while all servers become Zabra's,
-     * ZooKeeper's and Zabra's again. The page's commands are typed once for each direction: they
-     * start more processes than the servers do.
-     */
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    void anEnsembleGoesForwardBackAndForwardInUse() throws Exception {
+    void anEnsembleGoesForwardAndBackInUse() throws Exception {
+        migrate(List.of(ZABRA, REFERENCE));
+    }
+
+    @Tag("soak")
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void anEnsembleGoesForwardAndBackTwiceInUse() throws Exception {
+        migrate(List.of(ZABRA, REFERENCE, ZABRA, REFERENCE));
+    }
+
+    /**
+     * Locks, a latch, ephemerals, watches and writers go on while all servers become each of these
+     * kinds in turn. The page's commands are typed once for each direction: they start more
+     * processes than the servers do.
+     */
+    private void migrate(List<ServerKind> rounds) throws Exception {
         Map<String, String> properties = new HashMap<>(Ensemble.quick().properties());
         properties.put("jdk.net.hosts.file", "hosts");
         Shell shell = new Shell(directory, properties);
@@ -82,7 +94,7 @@ final class MigrationPageTest {
             load.awaitProgress(ensemble.members(), 20, "fair weather");
             tryACopy(shell, ensemble.leader());
             Set<ServerKind> untyped = EnumSet.allOf(ServerKind.class);
-            for (ServerKind next : List.of(ZABRA, REFERENCE, ZABRA)) {
+            for (ServerKind next : rounds) {
                 while (!ensemble.isAll(next)) {
                     Member member = next(ensemble, next);
                     if (untyped.remove(next)) {

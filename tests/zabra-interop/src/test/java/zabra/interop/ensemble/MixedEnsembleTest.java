@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.FourLetterWord;
@@ -20,8 +21,8 @@ import zabra.protocol.OpCode;
 
 /**
  * Zabra's servers and the reference's in one ensemble, each leading and following, under faults
- * that make a server rejoin by DIFF, by TRUNC and by SNAP. {@link MigrationPageTest} replaces all
- * servers one by one.
+ * that make a server rejoin by DIFF, by TRUNC and by SNAP. {@link MixedFaultTest} has more faults
+ * and busier clients. {@link MigrationPageTest} replaces all servers one by one.
  */
 final class MixedEnsembleTest {
     @TempDir Path directory;
@@ -41,7 +42,7 @@ final class MixedEnsembleTest {
      */
     private void strikeLeaders(List<ServerKind> kinds) throws Exception {
         SplittableRandom random = new SplittableRandom(3);
-        try (Drill drill = new Drill(directory, kinds)) {
+        try (Drill drill = new Drill(directory, kinds, Pace.CALM)) {
             Ensemble ensemble = drill.ensemble();
             boolean zabraLed = false;
             boolean referenceLed = false;
@@ -88,6 +89,16 @@ final class MixedEnsembleTest {
     /** While ZooKeeper writes its state the tree changes: parts of what follows are in it. */
     @Test
     void aStateThatZooKeeperSendsUnderLoadRaisesNoAlarm() throws Exception {
+        receiveStates(1);
+    }
+
+    @Tag("soak")
+    @Test
+    void manyStatesThatZooKeeperSendsUnderLoadRaiseNoAlarm() throws Exception {
+        receiveStates(5);
+    }
+
+    private void receiveStates(int count) throws Exception {
         List<ServerKind> kinds = List.of(REFERENCE, REFERENCE, ZABRA);
         try (Ensemble ensemble = Ensemble.start(directory, kinds, Ensemble.quick(), List.of())) {
             Member ours = ensemble.member(3);
@@ -103,7 +114,7 @@ final class MixedEnsembleTest {
             }
             Collections.shuffle(paths, new Random(1));
             try (OpenLoop load = new OpenLoop(List.of(leader.port()), paths, 1_000)) {
-                for (int times = 0; times < 3; times++) {
+                for (int times = 0; times < count; times++) {
                     ours.wipe();
                     ensemble.start(ours);
                     ours.awaitServing(Ensemble.PATIENCE);
@@ -115,7 +126,7 @@ final class MixedEnsembleTest {
                     }
                     assertThat(FourLetterWord.monitor(ours.port()))
                             .containsEntry("digest_mismatches_count", "0");
-                    if (times < 2) {
+                    if (times < count - 1) {
                         ours.kill();
                     }
                 }

@@ -62,7 +62,9 @@ final class MixedFaultTest {
         for (int i = 0; i < mixes.size(); i++) {
             SplittableRandom random = new SplittableRandom(seed + i);
             int until = faults * (i + 1) / mixes.size();
-            try (Drill drill = new Drill(directory.resolve("mix" + i), mixes.get(i), options)) {
+            Ensemble ensemble =
+                    Ensemble.start(directory.resolve("mix" + i), mixes.get(i), options, List.of());
+            try (Drill drill = new Drill(ensemble, Pace.BUSY)) {
                 drill.say("seed " + (seed + i) + ", " + mixes.get(i));
                 for (int number = 0; struck < until; number++, struck++) {
                     drill.strike(Fault.any(KINDS, drill.ensemble(), number, random), random);

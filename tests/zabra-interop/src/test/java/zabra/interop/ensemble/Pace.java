@@ -5,10 +5,10 @@ import java.util.concurrent.locks.LockSupport;
 
 /** How fast the clients of a {@link Load} work. */
 enum Pace {
-    /** For faults: a fault meets writes in flight, and a server that returns has missed many. */
+    /** A fault meets many writes in flight, and a server that returns has missed thousands. */
     BUSY(1),
 
-    /** For planned steps, such as a round of restarts. The clients leave the cores mostly idle. */
+    /** For tests whose subject is not the load. The clients leave the cores mostly idle. */
     CALM(8);
 
     private final int factor;

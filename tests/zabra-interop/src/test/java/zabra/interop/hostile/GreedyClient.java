@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -108,9 +110,14 @@ public final class GreedyClient {
         }
     }
 
-    /** Runs the next session. */
-    public void next() throws IOException {
-        Greed greed = Greed.values()[random.nextInt(Greed.values().length)];
+    /**
+     * Runs the next session.
+     *
+     * @param untried the kinds that no client has run yet. They come first; thread-safe
+     */
+    public void next(Queue<Greed> untried) throws IOException {
+        Greed any = Greed.values()[random.nextInt(Greed.values().length)];
+        Greed greed = Objects.requireNonNullElse(untried.poll(), any);
         port = ports.get(random.nextInt(ports.size()));
         try {
             RawClient client = connect();

@@ -125,8 +125,6 @@ final class DrilledEnsemble {
     }
 
     private static String java(Map<String, String> properties) {
-        // Otherwise each command spends a second to encrypt its key in memory.
-        properties.put("keystore.pkcs12.keyPbeIterationCount", "1");
         return JavaCommand.of(ServerKind.ZABRA.mainClass(), properties, 256, List.of()).stream()
                 .collect(Collectors.joining("' '", "exec '", "' \"$@\"\n"));
     }

@@ -378,7 +378,12 @@ final class LifeTest {
         environment.put("ZABRA_NO_AOT", "1");
         environment.put("ZOOCFGDIR", site.home(id).toString());
         String cache = Files.exists(aotCache()) ? " -XX:AOTCache=" + aotCache() : "";
-        environment.put("JVMFLAGS", "-XX:TieredStopAtLevel=1" + cache + flags(site.properties(id)));
+        environment.put(
+                "JVMFLAGS",
+                "-XX:TieredStopAtLevel=1 "
+                        + JavaCommand.CHEAP_KEY_STORES
+                        + cache
+                        + flags(site.properties(id)));
         environment.put("CLIENT_JVMFLAGS", flags(site.clientProperties(id)));
         environment.put("ALL", site.connectString(members));
         return shell;

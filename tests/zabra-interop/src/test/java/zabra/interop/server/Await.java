@@ -6,6 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits for a state by asking for it again and again until a deadline. */
 public final class Await {
+    /** Each question costs a cold server CPU time, so a long wait asks less often, down to this. */
+    private static final Duration GROWING_PAUSE_MAX = Duration.ofMillis(200);
 
     private Await() {}
 
@@ -22,7 +24,8 @@ public final class Await {
     /** The same for a condition that is expensive to check. */
     public static void until(
             String what, Duration timeout, Duration pause, Callable<Boolean> condition) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long begun = System.nanoTime();
+        long deadline = begun + timeout.toNanos();
         Exception last = null;
         do {
             try {
@@ -36,7 +39,8 @@ public final class Await {
             } catch (Exception e) {
                 last = e;
             }
-            LockSupport.parkNanos(pause.toNanos());
+            long growing = Math.min((System.nanoTime() - begun) / 8, GROWING_PAUSE_MAX.toNanos());
+            LockSupport.parkNanos(Math.max(pause.toNanos(), growing));
         } while (System.nanoTime() < deadline);
         throw new AssertionError("not within " + timeout + ": " + what, last);
     }

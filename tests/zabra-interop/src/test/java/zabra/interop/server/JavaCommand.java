@@ -8,12 +8,33 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Command lines that run a main class of this class path on this JDK. */
 public final class JavaCommand {
-    /** For processes that come and go: what they take to start, and of memory, is little. */
-    static final List<String> LIGHT_FLAGS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    /**
+     * For processes that live for seconds. They compile little, and the JVM neither relocates its
+     * AOT cache nor writes a file of counters.
+     */
+    static final List<String> LIGHT_FLAGS =
+            List.of(
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:C1MaxInlineSize=12",
+                    "-XX:C1MaxInlineLevel=3",
+                    "-XX:CompileThresholdScaling=3",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:ArchiveRelocationMode=0",
+                    "-XX:-UsePerfData");
+
+    /** Otherwise each process with TLS spends up to a second to encrypt its key in memory. */
+    public static final String CHEAP_KEY_STORES = "-Dkeystore.pkcs12.keyPbeIterationCount=1";
+
+    /** Only the tests use these jars. A JVM opens every jar of its class path at its start. */
+    private static final Pattern JARS_OF_TESTS =
+            Pattern.compile(
+                    "/(junit|assertj|byte-buddy|jazzer|curator|kerb|bc(prov|pkix|util)|zabra-testkit)[^/]*\\.jar$");
 
     private JavaCommand() {}
 
@@ -92,6 +113,7 @@ public final class JavaCommand {
         command.add("-XX:+ExitOnOutOfMemoryError");
         command.add("--enable-native-access=ALL-UNNAMED");
         command.add("--sun-misc-unsafe-memory-access=allow");
+        command.add(CHEAP_KEY_STORES);
         command.add("-Dlogback.configurationFile=" + resource("/logback-child.xml"));
         properties.forEach((key, value) -> command.add("-D" + key + "=" + value));
         command.add("-cp");
@@ -108,6 +130,7 @@ public final class JavaCommand {
     private static String classPath() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.endsWith("test-classes"))
+                .filter(entry -> !JARS_OF_TESTS.matcher(entry).find())
                 .filter(entry -> !entry.contains("surefire") && !entry.contains("jline"))
                 .collect(Collectors.joining(File.pathSeparator));
     }
