@@ -70,6 +70,8 @@ write_archive() {
     (cd "$image" && pack . "$work/archive.tar" 0:0 *)
     mkdir -p "$(dirname "$1")"
     mv "$work/archive.tar" "$1"
-    printf '%s: %s for %s, %d bytes, %d compressed, sha256 %s\n' "$1" "${tags[*]}" "$arch" "$(stat -c %s "$1")" \
-        "$(gzip -nc "$1" | wc -c)" "$(hash "$1")"
+    local compressed=
+    # Compressing takes seconds, so only a person at a terminal gets that size.
+    [ ! -t 1 ] || compressed=" $(gzip -nc "$1" | wc -c) compressed,"
+    printf '%s: %s for %s, %d bytes,%s sha256 %s\n' "$1" "${tags[*]}" "$arch" "$(stat -c %s "$1")" "$compressed" "$(hash "$1")"
 }
