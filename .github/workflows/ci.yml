@@ -20,9 +20,15 @@ permissions:
   contents: read
 
 jobs:
-  build:
+  # Each part of .ci/run is a job. A failed part cancels no other.
+  part:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [checks, simulation, slow, interop, packages]
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.soak) && 360 || 60 }}
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -34,16 +40,57 @@ jobs:
             17
             25
           cache: maven
-      # .ci/lint gets its tools with micromamba.
+      # .ci/install and .ci/lint get some programs with micromamba.
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           micromamba-version: 2.9.0-0
       # Root can open every file, so this test needs an ordinary user.
-      - run: mvn -B -Dtest=FileSystemDiskTest -Dsurefire.failIfNoSpecifiedTests=false -pl zabra-storage -am test
+      - if: matrix.part == 'simulation'
+        run: mvn -B -Dtest=FileSystemDiskTest -Dsurefire.failIfNoSpecifiedTests=false -pl zabra-storage -am test
       # Several tests and stages need root. Maven must still use the repository that is cached.
-      - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
+      - if: ${{ !cancelled() }}
+        run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run ${{ matrix.part }}
       - if: always()
         run: sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
+      - if: always()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: reports-${{ matrix.part }}
+          path: |
+            */target/surefire-reports
+            tests/*/target/surefire-reports
+            target/ci/*.log
+            target/ci/*.txt
+
+  # A rule for the branch can require this one job. It fails unless every part has passed.
+  build:
+    if: always()
+    needs: part
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - run: test "${{ needs.part.result }}" = success
+
+  long:
+    if: github.event_name == 'schedule' || inputs.soak || inputs.coverage
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            17
+            25
+          cache: maven
+      # .ci/install and .ci/lint get some programs with micromamba.
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-version: 2.9.0-0
+      - run: .ci/install
       - if: github.event_name == 'schedule' || inputs.soak
         run: |
           sudo apt-get install -y --no-install-recommends clickhouse-server
@@ -60,12 +107,10 @@ jobs:
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: reports
+          name: reports-long
           path: |
             */target/surefire-reports
             tests/*/target/surefire-reports
-            target/ci/*.log
-            target/ci/*.txt
             target/coverage
 
   # This processor has its own native libraries, and reorders more reads and writes than x86_64.
