@@ -105,11 +105,17 @@ final class Handshakes {
         }
     }
 
+    /** Whether a client that connects now gets a decision, and need not wait for a leader. */
+    boolean admitsClients() {
+        ServingMode mode = serving.mode();
+        return mode == ServingMode.LEARNER || mode == ServingMode.READ_ONLY || proposer.isPrimary();
+    }
+
     private void admit(ReplicaMessage.OpenSession open) {
         ServingMode mode = serving.mode();
         ClientHandle connection = open.connection();
         boolean isNew = open.sessionId() == 0;
-        if (mode != ServingMode.LEARNER && mode != ServingMode.READ_ONLY && !proposer.isPrimary()) {
+        if (!admitsClients()) {
             early.add(new Early(open, nowMillis + tickMillis));
         } else if (!isNew && (connection.isGone() || connection.isAborted())) {
             // It must not take the session from a connection that the client has made since.

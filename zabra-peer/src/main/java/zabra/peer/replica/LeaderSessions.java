@@ -2,6 +2,7 @@ package zabra.peer.replica;
 
 import java.util.List;
 import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.ClientLease;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
@@ -20,6 +21,7 @@ import zabra.tree.session.SessionTracker;
 final class LeaderSessions {
     private final SessionTracker tracker;
     private final DataTree tree;
+    private final ClientLease lease;
     private final Clock clock;
     private final PeerEvents events;
 
@@ -35,9 +37,13 @@ final class LeaderSessions {
     /** The learners by their numbers. A learner keeps its sessions when it reconnects. */
     private final LongMap<SessionReporter> learners = new LongMap<>();
 
-    LeaderSessions(SessionTracker tracker, DataTree tree, PeerPorts ports) {
+    private boolean leads;
+    private long leaseRenewedMillis;
+
+    LeaderSessions(SessionTracker tracker, DataTree tree, ClientLease lease, PeerPorts ports) {
         this.tracker = tracker;
         this.tree = tree;
+        this.lease = lease;
         this.clock = ports.clock();
         this.events = ports.events();
     }
@@ -50,10 +56,12 @@ final class LeaderSessions {
         long now = clock.monotonicMillis();
         tree.sessions().forEach((id, timeoutMillis) -> tracker.disown(id, timeoutMillis, now));
         tracker.restart(clock.monotonicMillis());
+        leads = true;
     }
 
     /** This server does not lead any more. Only the history says what becomes of its decisions. */
     void end() {
+        leads = false;
         timeoutRaised.clear();
         expired.clear();
         learners.clear();
@@ -138,8 +146,34 @@ final class LeaderSessions {
         }
     }
 
+    /** The lease is about to be renewed, or to be switched on or off. */
+    void beforeLeaseRenewal() {
+        long now = clock.monotonicMillis();
+        extendSilenced(now);
+        leaseRenewedMillis = now;
+    }
+
+    /**
+     * While the leader gets no new lease, no server answers clients. So each session whose lease
+     * has run out gets its full timeout again, as after an election.
+     *
+     * <p>The time since the last renewal decides, and not the age of the lease. On a slow network
+     * every lease may be too old for a short session, which would then never expire.
+     */
+    private void extendSilenced(long nowMillis) {
+        long waitedMillis = nowMillis - leaseRenewedMillis;
+        if (leads && lease.isLimited() && waitedMillis > lease.lengthMillis(0)) {
+            tracker.forEach(session -> {
+                if (waitedMillis > lease.lengthMillis(session.timeoutMillis())) {
+                    session.touch(nowMillis);
+                }
+            });
+        }
+    }
+
     /** Marks the sessions whose timeout has passed. */
     void expire(long nowMillis) {
+        extendSilenced(nowMillis);
         tracker.expire(
                 nowMillis,
                 sessionId -> {

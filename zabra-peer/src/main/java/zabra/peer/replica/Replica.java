@@ -429,7 +429,12 @@ public final class Replica implements ReplicaInbox {
         long wallMillis = clock.wallMillis();
         access.setTime(wallMillis);
         accounting.expire(nowMillis);
-        sessions.expireLocal(nowMillis);
+        if (requests.handshakes().admitsClients()) {
+            sessions.expireLocal(nowMillis);
+        } else {
+            // Only this server knows a local session, so its client can renew it nowhere else.
+            sessions.restartLocal(nowMillis);
+        }
         if (primary) {
             sessions.leader().expire(nowMillis);
             requests.own().revertAccess(wallMillis, nowMillis);

@@ -66,7 +66,7 @@ public final class Sessions implements SessionCheck {
         this.local = new SessionTracker(tickMillis);
         this.ids = new SessionIds(serverId, clock.wallMillis());
         this.pending = new PendingSessions(events);
-        this.leader = new LeaderSessions(global, tree, ports);
+        this.leader = new LeaderSessions(global, tree, shared.lease(), ports);
         this.reports = new SessionReports(global, connections, pending, clock);
         // After a start every session has its full timeout.
         matchTree();
@@ -316,6 +316,11 @@ public final class Sessions implements SessionCheck {
         recordEnd(clock.wallMillis(), sessionId, byClient);
         local.remove(sessionId);
         connections.remove(sessionId);
+    }
+
+    /** Gives each local session its full timeout again. */
+    void restartLocal(long nowMillis) {
+        local.restart(nowMillis);
     }
 
     /** Ends the local sessions that have expired. */

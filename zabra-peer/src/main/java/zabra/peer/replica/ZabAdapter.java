@@ -421,6 +421,7 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void leaseRenewed(long confirmedMillis) {
         failoverTimeoutMillis = zab.failoverTimeoutMillis();
+        parts.leaderSessions().beforeLeaseRenewal();
         lease.renew(confirmedMillis);
     }
 

@@ -1,0 +1,88 @@
+package zabra.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Machine;
+
+/** Two of three voters fail, and a quorum returns. The times are simulated. */
+@ParameterizedClass
+@ValueSource(longs = {1, 2, 3})
+final class LostQuorumScenariosTest {
+    private static final int SHORTEST_SESSION_MILLIS = 2 * ScriptedEnsemble.TICK_MILLIS;
+
+    @Parameter long seed;
+
+    private ScriptedEnsemble ensemble;
+    private Machine leader;
+    private Machine first;
+    private Machine second;
+
+    private void start(MemberOptions sessions) {
+        ensemble = new ScriptedEnsemble(seed, sessions).serving();
+        ensemble.machines().forEach(Machine::calm);
+        leader = ensemble.leader();
+        first = ensemble.follower(0);
+        second = ensemble.follower(1);
+    }
+
+    @Test
+    void timeWithoutALeaseDoesNotCountAgainstASession() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient own = ensemble.connect(leader, SHORTEST_SESSION_MILLIS);
+        ScriptedClient other = ensemble.connect(first, SHORTEST_SESSION_MILLIS);
+        ScriptedClient dead = ensemble.connect(leader, SHORTEST_SESSION_MILLIS);
+        List<Long> sessions = List.of(own.sessionId(), other.sessionId());
+
+        first.pause(9_500_000);
+        second.pause(9_500_000);
+        dead.walkAway();
+        ensemble.await("the leader's client is disconnected", () -> !own.isConnected());
+        // The clients try the frozen servers, and need most of a timeout to find the leader again.
+        own.leave();
+        other.leave();
+        ensemble.await("the followers return", first::isHealthy);
+        ensemble.run(SHORTEST_SESSION_MILLIS - 500);
+        ensemble.move(own, leader, SHORTEST_SESSION_MILLIS);
+        ensemble.move(other, leader, SHORTEST_SESSION_MILLIS);
+
+        assertThat(List.of(own.sessionId(), other.sessionId())).isEqualTo(sessions);
+        ensemble.run(2 * ScriptedEnsemble.TICK_MILLIS);
+        assertThat(leader.tree().sessions().keySet()).hasSameElementsAs(sessions);
+    }
+
+    @Test
+    void aShortLossOfTheQuorumDoesNotLengthenALongSession() {
+        start(MemberOptions.DEFAULT);
+        ensemble.connect(leader, 6 * ScriptedEnsemble.TICK_MILLIS).walkAway();
+
+        for (int i = 0; i < 4; i++) {
+            first.pause(2_000_000);
+            second.pause(2_000_000);
+            ensemble.run(4_000);
+        }
+
+        assertThat(leader.tree().sessions()).isEmpty();
+    }
+
+    @Test
+    void timeWithoutALeaderDoesNotCountAgainstALocalSession() {
+        start(new MemberOptions(true, true, false));
+        ScriptedClient client = ensemble.connect(first, SHORTEST_SESSION_MILLIS);
+        long session = client.sessionId();
+
+        leader.kill();
+        second.kill();
+        ensemble.run(3 * SHORTEST_SESSION_MILLIS);
+        ensemble.start(second);
+        ensemble.await("the client reconnects", client::isConnected);
+
+        assertThat(client.sessionId()).isEqualTo(session);
+    }
+}
