@@ -8,6 +8,8 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
 
@@ -16,6 +18,10 @@ import zabra.simulator.machine.Machine;
 @ValueSource(longs = {1, 2, 3})
 final class LostQuorumScenariosTest {
     private static final int SHORTEST_SESSION_MILLIS = 2 * ScriptedEnsemble.TICK_MILLIS;
+    private static final long FOR_EVER_MICROS = 600_000_000L;
+
+    /** A simulated server takes up to this time to start. */
+    private static final int START_MILLIS = 300;
 
     @Parameter long seed;
 
@@ -84,5 +90,72 @@ final class LostQuorumScenariosTest {
         ensemble.await("the client reconnects", client::isConnected);
 
         assertThat(client.sessionId()).isEqualTo(session);
+    }
+
+    @Test
+    void aLeaderWithAFrozenFollowerServesWithAReturningVoter() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(leader);
+        first.kill();
+        second.pause(FOR_EVER_MICROS);
+        Operation write = client.create("/a");
+        ensemble.run(ScriptedEnsemble.FAILOVER_MILLIS);
+
+        ensemble.start(first);
+        ensemble.run(START_MILLIS + ScriptedEnsemble.FAILOVER_MILLIS);
+
+        assertThat(write.isOk()).isTrue();
+    }
+
+    @Test
+    void anElectedServerWhoseVoterDiesServesWithAReturningVoter() {
+        start(MemberOptions.DEFAULT);
+        electWithout(QuorumMessage.FollowerInfo.class);
+        first.kill();
+
+        assertServesWhenTheOldLeaderReturns();
+    }
+
+    @Test
+    void anElectedServerWhoseVoterFreezesServesWithAReturningVoter() {
+        start(MemberOptions.DEFAULT);
+        electWithout(QuorumMessage.NewLeader.class);
+        first.pause(FOR_EVER_MICROS);
+
+        assertServesWhenTheOldLeaderReturns();
+    }
+
+    /** The second follower has the higher number and wins. Its epoch stops at that message. */
+    private void electWithout(Class<? extends QuorumMessage> message) {
+        ensemble.delay(first, message);
+        int before = ensemble.sent(message).size();
+        leader.kill();
+        ensemble.await("that message is sent", () -> ensemble.sent(message).size() > before);
+        ensemble.run(100);
+    }
+
+    private void assertServesWhenTheOldLeaderReturns() {
+        ensemble.run(ScriptedEnsemble.FAILOVER_MILLIS);
+        ensemble.start(leader);
+        ensemble.run(START_MILLIS + 2 * ScriptedEnsemble.FAILOVER_MILLIS);
+
+        assertThat(List.of(leader, second)).allMatch(Machine::isServing);
+    }
+
+    @Test
+    void aFollowerAndAJoiningVoterReplaceAFrozenLeader() {
+        start(MemberOptions.DEFAULT);
+        first.kill();
+        ensemble.delay(first, QuorumMessage.NewLeader.class);
+        ensemble.start(first);
+        ensemble.run(START_MILLIS + 100);
+        ScriptedClient client = ensemble.connect(second);
+
+        leader.pause(FOR_EVER_MICROS);
+        ensemble.delayNoOtherLinks();
+        Operation write = client.create("/a");
+        ensemble.run(5 * ScriptedEnsemble.FAILOVER_MILLIS);
+
+        assertThat(write.isOk()).isTrue();
     }
 }

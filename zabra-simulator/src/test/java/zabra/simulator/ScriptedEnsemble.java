@@ -189,6 +189,11 @@ class ScriptedEnsemble extends TamperedLinks {
                                 && link.remoteAddress().startsWith(learner.name()));
     }
 
+    /** The links on which messages are delayed stay so. */
+    void delayNoOtherLinks() {
+        delays = (_, _) -> false;
+    }
+
     /** Delivers the delayed messages, and delays no more. */
     void release() {
         delays = (_, _) -> false;

@@ -295,6 +295,11 @@ final class Broadcast {
         }
     }
 
+    /** See {@link Leases#unansweredMillis}. */
+    long unansweredMillis() {
+        return leases.unansweredMillis();
+    }
+
     /** The time of the next ping. */
     long nextPing() {
         return nextPing;

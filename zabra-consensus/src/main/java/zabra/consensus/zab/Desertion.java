@@ -118,8 +118,12 @@ final class Desertion {
         member.voting().election().query();
     }
 
-    long nextQuery() {
-        return member.failover().isEnabled() && !learners.hasQuorum(LearnerState.Stage.INTRODUCED)
+    /**
+     * @param awaited whether a voter waits to join. This server must then know who is alive
+     */
+    long nextQuery(boolean awaited) {
+        return member.failover().isEnabled()
+                        && (awaited || !learners.hasQuorum(LearnerState.Stage.INTRODUCED))
                 ? nextQuery
                 : Learners.NEVER;
     }

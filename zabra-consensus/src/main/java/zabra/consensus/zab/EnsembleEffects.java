@@ -179,7 +179,10 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /** For operators: a leader was silent although it ran, so this server now waits longer. */
     default void failoverTimeoutRaised(long millis) {}
 
-    /** This learner leaves a silent leader, for which ZooKeeper would wait until syncLimit. */
+    /**
+     * This learner leaves a silent leader, or this leader its silent followers. ZooKeeper would
+     * wait until syncLimit.
+     */
     default void leaderSilent() {}
 
     /** For operators: the leader lost the learner on that link, or closed the link itself. */

@@ -38,6 +38,7 @@ final class Leading implements Phase, Leader {
     private final StepDown stepDown;
     private final LinkProbes links;
     private final Desertion desertion;
+    private final WaitingVoters waiting;
     private final LearnerHandshake handshake;
     private final DiskLag diskLag;
 
@@ -68,6 +69,7 @@ final class Leading implements Phase, Leader {
         diskLag = member.newDiskLag();
         discovery = new Discovery(member, greatestEpoch);
         desertion = new Desertion(member, learners, predecessor >= 0);
+        waiting = new WaitingVoters(member, learners);
         handshake = new LearnerHandshake(this, member, learners, desertion);
     }
 
@@ -470,6 +472,7 @@ final class Leading implements Phase, Leader {
         if (!member.roster().isVoter(from)) {
             return;
         }
+        waiting.voted(from, notification);
         if (stage == LeadingStage.ESTABLISHED) {
             desertion.votedInEpoch(from, notification);
             if (member.failover().isOn() && desertion.hasQuorumLeftSilently()) {
@@ -498,6 +501,35 @@ final class Leading implements Phase, Leader {
         }
     }
 
+    /**
+     * Whether the followers have been silent for a timeout, and an election would find a quorum.
+     */
+    private boolean needsWaitingVoters() {
+        if (waiting.isEmpty()) {
+            return false;
+        }
+        Failover failover = member.failover();
+        boolean due =
+                stage == LeadingStage.ESTABLISHED
+                        ? failover.isOn()
+                                && broadcast.unansweredMillis() >= failover.timeoutMillis()
+                        // Voters that have deserted may not reach this server, which then
+                        // withdraws.
+                        : failover.isEnabled()
+                                && desertedAt() == NEVER
+                                && waiting.waitedMillis() >= failover.startTimeoutMillis();
+        return due && waiting.areNeeded();
+    }
+
+    private void electWithWaitingVoters() {
+        if (stage == LeadingStage.ESTABLISHED) {
+            member.effects().leaderSilent();
+        } else {
+            member.failover().startTimedOut();
+        }
+        member.look("too few followers answer, and other voters look for a leader");
+    }
+
     private long desertedAt() {
         return stage == LeadingStage.ESTABLISHED ? NEVER : desertion.endsAt();
     }
@@ -514,11 +546,12 @@ final class Leading implements Phase, Leader {
     }
 
     private long nextQuery() {
-        return stage == LeadingStage.ESTABLISHED ? NEVER : desertion.nextQuery();
+        return stage == LeadingStage.ESTABLISHED ? NEVER : desertion.nextQuery(!waiting.isEmpty());
     }
 
     @Override
     public void time() {
+        waiting.review();
         if (member.isOver(stageEnd())) {
             int ticks = stageTicks();
             String limit =
@@ -533,6 +566,8 @@ final class Leading implements Phase, Leader {
                     "the disk of this server has not stored the epoch for "
                             + stageMillis()
                             + " ms");
+        } else if (needsWaitingVoters()) {
+            electWithWaitingVoters();
         } else if (nextQuery() <= member.now()) {
             desertion.query();
         } else if (!stepDown.time()) {

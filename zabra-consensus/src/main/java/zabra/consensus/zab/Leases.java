@@ -24,6 +24,9 @@ final class Leases {
     /** No NEWLEADER was sent before this time. */
     private final long startMillis;
 
+    /** The running time since which these rounds have waited without any answer of a quorum. */
+    private long waitingSince;
+
     Leases(PhaseContext member, long epoch) {
         this.member = member;
         this.epoch = epoch;
@@ -66,6 +69,9 @@ final class Leases {
     }
 
     void pinged(long round) {
+        if (rounds.isEmpty()) {
+            waitingSince = member.pace().running();
+        }
         rounds.add(new Round(round, member.now()));
     }
 
@@ -73,7 +79,13 @@ final class Leases {
     void answered(long round) {
         while (!rounds.isEmpty() && rounds.element().number <= round) {
             failover.confirm(rounds.remove().sentMillis);
+            waitingSince = member.pace().running();
         }
+    }
+
+    /** For how long no quorum has answered. The pauses of this server do not count. */
+    long unansweredMillis() {
+        return rounds.isEmpty() ? 0 : member.pace().running() - waitingSince;
     }
 
     /**
