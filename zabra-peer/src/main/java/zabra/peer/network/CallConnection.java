@@ -15,7 +15,7 @@ abstract class CallConnection implements Receiver {
         this.decoder = new CallPacketDecoder(inputBytesMax);
     }
 
-    abstract void received(byte[] data);
+    abstract void received(CallPacket packet);
 
     final void send(byte[] data, Runnable sent) {
         JuteWriter out = new JuteWriter();
@@ -31,7 +31,7 @@ abstract class CallConnection implements Receiver {
                 offset += decoder.feed(bytes, offset, length - offset);
                 CallPacket packet = decoder.take();
                 if (packet != null) {
-                    received(packet.data());
+                    received(packet);
                 }
             }
         } catch (MarshallingException e) {

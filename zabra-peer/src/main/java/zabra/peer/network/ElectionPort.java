@@ -106,7 +106,7 @@ final class ElectionPort {
             refuse(wire, "no other server in the configuration has the number " + from);
             return null;
         }
-        if (isImpostor(from, wire.remoteHost())) {
+        if (!admits(from, wire.remoteHost())) {
             wire.close();
             return null;
         }
@@ -159,18 +159,12 @@ final class ElectionPort {
     /** Tests the way to a member's port. Only a line without a host needs an open connection. */
     void probe(long to, Dialer dialer, Consumer<String> problem) {
         List<PeerAddress> named = configured(to);
-        InitialMessage own = initialMessage();
         dialer.dial(
                 named.isEmpty()
                         ? connectedHost(
                                 to, connections.listed(to, Member.Endpoint::electionAddress))
                         : named,
-                new PortProbe(
-                        loop(),
-                        to,
-                        new InitialMessage(own.form(), InitialMessage.PROBE, own.addresses())
-                                ::write,
-                        problem));
+                new PortProbe(loop(), to, InitialMessage.probeBy(sid)::write, problem));
     }
 
     private void refuse(Wire wire, String why) {
@@ -178,14 +172,15 @@ final class ElectionPort {
         wire.close();
     }
 
-    private boolean isImpostor(long other, String address) {
-        return isMember(other) && !connections.gate().admits(other, address);
+    /** Anybody may ask who leads, but nobody may pass for a member. */
+    boolean admits(long other, String address) {
+        return !isMember(other) || connections.gate().admits(other, address);
     }
 
     void closeUnlisted() {
         List.copyOf(bySid.values()).stream()
                 .filter(each ->
-                        !each.remoteHost().isEmpty() && isImpostor(each.sid(), each.remoteHost()))
+                        !each.remoteHost().isEmpty() && !admits(each.sid(), each.remoteHost()))
                 .forEach(ElectionConnection::stop);
     }
 

@@ -47,7 +47,7 @@ final class ElectionReceiver implements Receiver {
                 offset += decoder.feed(bytes, offset, length - offset);
                 switch (decoder.take()) {
                     case InitialMessage first when probed || first.sid() == InitialMessage.PROBE ->
-                            answerProbe();
+                            answerProbe(first);
                     case InitialMessage first -> connection = port.introduced(wire, first);
                     case Notification notification -> {
                         connection.received(wire, notification);
@@ -70,14 +70,15 @@ final class ElectionReceiver implements Receiver {
     }
 
     /** The caller closes the connection. Until then it has the time limit of a stranger. */
-    private void answerProbe() {
+    private void answerProbe(InitialMessage probe) {
         if (probed) {
             wire.close();
             return;
         }
         probed = true;
         JuteWriter out = new JuteWriter();
-        new CallPacket(PortProbe.reply(port.sid())).write(out);
+        new CallPacket(PortProbe.reply(port.sid(), probe.probeSender(), wire, port::admits))
+                .write(out);
         wire.send(out.array(), out.position(), () -> {});
     }
 

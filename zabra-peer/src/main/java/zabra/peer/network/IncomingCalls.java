@@ -1,5 +1,7 @@
 package zabra.peer.network;
 
+import zabra.protocol.quorum.CallPacket;
+
 /**
  * Passes the calls of other members to a handler, and sends its replies. It answers a {@link
  * PortProbe} itself. Loop only.
@@ -9,6 +11,7 @@ final class IncomingCalls {
     static final int IDLE_MILLIS = 60_000;
 
     private final long sid;
+    private final PortProbe.Gate gate;
     private final Loop loop;
 
     /**
@@ -22,8 +25,9 @@ final class IncomingCalls {
     /** Calls that the handler has, also those whose connections are closed. */
     private int running;
 
-    IncomingCalls(long sid, Loop loop, ConnectionLog log) {
+    IncomingCalls(long sid, PortProbe.Gate gate, Loop loop, ConnectionLog log) {
         this.sid = sid;
+        this.gate = gate;
         this.loop = loop;
         this.connections = new Strangers(loop, log, new StrangerOptions(CALLS_MAX, IDLE_MILLIS));
     }
@@ -45,10 +49,10 @@ final class IncomingCalls {
         }
 
         @Override
-        void received(byte[] call) {
-            if (call.length == 0 && !answering) {
+        void received(CallPacket call) {
+            if (call.data().length == 0 && !answering) {
                 answering = true;
-                send(PortProbe.reply(sid), () -> {});
+                send(PortProbe.reply(sid, call.sender(), wire, gate), () -> {});
                 return;
             }
             if (answering || handler == null || running == CALLS_MAX) {
@@ -59,7 +63,7 @@ final class IncomingCalls {
             running++;
             connections.remove(wire);
             connections.admit(wire);
-            handler.handle(call, reply -> loop.execute(() -> reply(reply)));
+            handler.handle(call.data(), reply -> loop.execute(() -> reply(reply)));
         }
 
         private void reply(byte[] reply) {

@@ -3,6 +3,7 @@ package zabra.peer.network;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,9 @@ final class JoinGate {
 
     /** The addresses from which somebody has connected, the latest last. */
     private final LinkedHashSet<String> callers = new LinkedHashSet<>();
+
+    /** The address of each member's last probe. */
+    private final Map<Long, String> probedFrom = new LinkedHashMap<>();
 
     /** A refused server tries again at once, so each refusal is logged once a minute. */
     private final Set<String> logged = new HashSet<>();
@@ -61,10 +65,14 @@ final class JoinGate {
         }
     }
 
-    /** Whether a connection has come from the address of that member's line. */
+    /**
+     * Whether that member connects from the address of its line. If it has sent no probe with its
+     * number, any connection from that address counts.
+     */
     boolean hasSeen(long sid) {
+        Set<String> addresses = probedFrom.containsKey(sid) ? Set.of(probedFrom.get(sid)) : callers;
         return listed(sid)
-                .filter(server -> callers.stream().anyMatch(address -> isAt(server, address)))
+                .filter(server -> addresses.stream().anyMatch(address -> isAt(server, address)))
                 .isPresent();
     }
 
@@ -93,6 +101,13 @@ final class JoinGate {
                                         "that server is no member. To admit it, run zabra ensemble"
                                                 + " add"));
         return false;
+    }
+
+    /** The same for a probe, whose address it remembers. */
+    boolean admitsProbe(long sid, String address) {
+        probedFrom.put(sid, address);
+        probedFrom.keySet().retainAll(membership.get().members().keySet());
+        return admits(sid, address);
     }
 
     /** Anybody may ask who leads. But a vote with later members could make its sender a member. */

@@ -2,6 +2,7 @@ package zabra.peer.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import zabra.protocol.quorum.CallPacket;
 import zabra.protocol.quorum.PeerAddress;
 
 /**
@@ -107,7 +108,7 @@ final class OutgoingCalls {
         }
 
         @Override
-        void received(byte[] reply) {
+        void received(CallPacket reply) {
             if (last.done) {
                 wire.close();
                 return;
@@ -115,7 +116,7 @@ final class OutgoingCalls {
             last.end();
             idle.add(this);
             idleTimeout = loop.after(IDLE_MILLIS, wire::close);
-            last.outcome.replied(reply);
+            last.outcome.replied(reply.data());
         }
 
         @Override

@@ -2,16 +2,24 @@ package zabra.peer.network;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.CallPacket;
+import zabra.protocol.quorum.QuorumMessage.Probed;
 
 /**
  * Proves that a new connection reaches a server at one of its ports. It sends a greeting, which the
  * server answers with its number. An open connection alone proves nothing: a proxy may have
- * accepted it, and TLS or SASL may still refuse this server. Loop only.
+ * accepted it, and TLS or SASL may still refuse this server. The greeting names its sender, so that
+ * it meets the gate of that port. Loop only.
  */
 final class PortProbe implements Dialer.Outcome {
+    /** How a port decides about a server that connects. */
+    interface Gate {
+        boolean admits(long sid, String address);
+    }
+
     /** The leader has its own limit. This one only frees the connection. */
     private static final int ANSWER_MILLIS = 10_000;
 
@@ -34,11 +42,23 @@ final class PortProbe implements Dialer.Outcome {
     }
 
     /** The greeting of the quorum port is an empty call. */
-    static PortProbe ofQuorumPort(Loop loop, long sid, Consumer<String> result) {
-        return new PortProbe(loop, sid, new CallPacket(new byte[0])::write, result);
+    static PortProbe ofQuorumPort(Loop loop, long sender, long sid, Consumer<String> result) {
+        CallPacket greeting = new CallPacket(new byte[0], OptionalLong.of(sender));
+        return new PortProbe(loop, sid, greeting::write, result);
     }
 
-    /** What that server replies to the greeting. */
+    /** What that server replies to a greeting on this connection. */
+    static byte[] reply(long sid, OptionalLong sender, Wire wire, Gate gate) {
+        return sender.isEmpty() || gate.admits(sender.getAsLong(), wire.remoteHost())
+                ? reply(sid)
+                : refusal(sid);
+    }
+
+    private static byte[] refusal(long sid) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(sid).array();
+    }
+
+    /** What that server replies if it admits the sender. */
     static byte[] reply(long sid) {
         return ByteBuffer.allocate(REPLY_BYTES).putLong(sid).array();
     }
@@ -66,8 +86,12 @@ final class PortProbe implements Dialer.Outcome {
         }
 
         @Override
-        void received(byte[] reply) {
-            end(Arrays.equals(reply, reply(sid)) ? "" : "another server answers there");
+        void received(CallPacket reply) {
+            if (Arrays.equals(reply.data(), refusal(sid))) {
+                end(Probed.NOT_ADMITTED);
+            } else {
+                end(Arrays.equals(reply.data(), reply(sid)) ? "" : "another server answers there");
+            }
         }
 
         private void end(String problem) {

@@ -63,7 +63,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         this.gate = new JoinGate(membership, ports);
         this.probes = new VoterProbes(ports);
         this.dataDisk = new DataDiskProbe(ports);
-        this.incomingCalls = new IncomingCalls(sid, loop, ports.log());
+        this.incomingCalls = new IncomingCalls(sid, gate::admitsProbe, loop, ports.log());
         this.outgoingCalls = new OutgoingCalls(loop, ports.quorumDialer());
         this.electionPort =
                 new ElectionPort(this, sid, options.election(), options.electionStrangers(), ports);
@@ -109,7 +109,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         quorumPort.closeLearners(sid -> !membership().members().containsKey(sid));
     }
 
-    /** Whether a connection has come from the address of that member's line. Loop only. */
+    /** See {@link JoinGate#hasSeen}. Loop only. */
     public boolean hasSeenAddressOf(long sid) {
         return gate.hasSeen(sid);
     }
@@ -207,7 +207,11 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     @Override
     public void probeQuorumPort(long sid, Consumer<String> problem) {
-        loop.execute(() -> quorumPort.dial(sid, PortProbe.ofQuorumPort(loop, sid, problem)));
+        loop.execute(() -> quorumPort.dial(sid, quorumProbe(sid, problem)));
+    }
+
+    private PortProbe quorumProbe(long sid, Consumer<String> problem) {
+        return PortProbe.ofQuorumPort(loop, electionPort.sid(), sid, problem);
     }
 
     @Override
@@ -231,8 +235,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
                 };
         loop.execute(() ->
                 quorum.dial(
-                        addresses(sid, Member.Endpoint::quorumAddress),
-                        PortProbe.ofQuorumPort(loop, sid, second)));
+                        addresses(sid, Member.Endpoint::quorumAddress), quorumProbe(sid, second)));
     }
 
     @Override

@@ -13,7 +13,7 @@ import zabra.protocol.quorum.CallPacket;
 
 final class IncomingCallsTest implements ConnectionLog {
     private final VirtualLoop loop = new VirtualLoop();
-    private final IncomingCalls calls = new IncomingCalls(1, loop, this);
+    private final IncomingCalls calls = new IncomingCalls(1, (_, _) -> true, loop, this);
     private final List<Consumer<byte[]>> running = new ArrayList<>();
 
     @Override

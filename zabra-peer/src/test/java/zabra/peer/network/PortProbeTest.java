@@ -22,12 +22,12 @@ final class PortProbeTest implements ConnectionLog {
     }
 
     private void connect() {
-        PortProbe.ofQuorumPort(loop, 3, results::add).connected(wire);
+        PortProbe.ofQuorumPort(loop, 1, 3, results::add).connected(wire);
     }
 
     private void answerAs(long sid) {
         FakeWire far = new FakeWire("caller");
-        far.receive(new IncomingCalls(sid, loop, this).accept(far));
+        far.receive(new IncomingCalls(sid, (_, _) -> true, loop, this).accept(far));
         pass(wire, far);
         pass(far, wire);
     }

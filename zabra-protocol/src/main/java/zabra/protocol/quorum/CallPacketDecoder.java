@@ -1,6 +1,7 @@
 package zabra.protocol.quorum;
 
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
 
@@ -29,7 +30,9 @@ public final class CallPacketDecoder extends StreamDecoder<CallPacket> {
 
     @Override
     CallPacket decode(JuteReader in) {
-        in.skip(HEAD - Integer.BYTES);
-        return new CallPacket(in.readBuffer());
+        in.skip(Integer.BYTES);
+        long sender = ~in.readLong();
+        return new CallPacket(
+                in.readBuffer(), sender < 0 ? OptionalLong.empty() : OptionalLong.of(sender));
     }
 }

@@ -3,6 +3,7 @@ package zabra.protocol.quorum;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
@@ -33,6 +34,9 @@ public record InitialMessage(Form form, long sid, List<PeerAddress> addresses) {
     /** The longest text of addresses, in bytes. */
     public static final int ADDRESSES_LENGTH_MAX = 2048;
 
+    /** A probe names its sender as the host {@code #N}. Release 0.5.0 ignores a probe's address. */
+    private static final String SENDER_MARK = "#";
+
     private static final long ONE_ADDRESS = -65_536;
     private static final long ADDRESS_LIST = -65_535;
 
@@ -60,6 +64,20 @@ public record InitialMessage(Form form, long sid, List<PeerAddress> addresses) {
         return multiAddress
                 ? new InitialMessage(Form.V2, sid, addresses)
                 : new InitialMessage(Form.V1, sid, addresses.subList(0, 1));
+    }
+
+    /** The message with which that server tests an election port. */
+    public static InitialMessage probeBy(long sender) {
+        return new InitialMessage(
+                Form.V1, PROBE, List.of(new PeerAddress(SENDER_MARK + sender, 1)));
+    }
+
+    /** The server that has sent this probe; empty if the probe names none, as in release 0.5.0. */
+    public OptionalLong probeSender() {
+        String host = addresses.isEmpty() ? "" : addresses.getFirst().host();
+        return host.matches(SENDER_MARK + "[0-9]{1,18}")
+                ? OptionalLong.of(Long.parseLong(host.substring(SENDER_MARK.length())))
+                : OptionalLong.empty();
     }
 
     /** Writes it, wildcards included; the others pass over those. */

@@ -314,7 +314,11 @@ public sealed interface QuorumMessage {
      *
      * @param problem why the probe has failed, for operators; empty if it has succeeded
      */
-    record Probed(long round, long target, String problem) implements QuorumMessage {}
+    record Probed(long round, long target, String problem) implements QuorumMessage {
+        /** The problem if the target would refuse the server that has probed it. */
+        public static final String NOT_ADMITTED =
+                "member.admit=listed refuses the caller there, and the log there says why";
+    }
 
     /**
      * The last message of a learner that was asked to stop. It changes nothing: without it the

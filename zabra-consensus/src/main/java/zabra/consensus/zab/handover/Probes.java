@@ -145,7 +145,7 @@ final class Probes {
         }
         for (long member : members()) {
             Result result = result(member, candidate);
-            if (isNeeded(member, candidate) && (result == null || !result.problem().isEmpty())) {
+            if (isNeeded(member, candidate) && (result == null || isObstacle(member, result))) {
                 String problem =
                         result == null
                                 ? "no answer in " + (deadline - beganAt) + " ms"
@@ -158,6 +158,13 @@ final class Probes {
             }
         }
         return found;
+    }
+
+    /** A removed server may still follow. The successor is right to refuse it. */
+    private boolean isObstacle(long learner, Result result) {
+        return result.problem().equals(Probed.NOT_ADMITTED)
+                ? server.roster().isMember(learner)
+                : !result.problem().isEmpty();
     }
 
     /** Writes wait for the links and disks during a handover, so a late answer is no proof. */

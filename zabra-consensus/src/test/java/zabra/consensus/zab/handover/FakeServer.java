@@ -99,7 +99,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
 
     private final List<String> asked = new ArrayList<>();
     private final Shutdown shutdown = new Shutdown(this);
-    private final Roster roster =
+    Roster roster =
             Roster.fixed(
                     1,
                     Membership.parse(

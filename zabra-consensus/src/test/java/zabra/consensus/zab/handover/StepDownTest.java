@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.consensus.quorum.Membership;
+import zabra.consensus.quorum.Roster;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
@@ -218,6 +220,19 @@ final class StepDownTest {
                 .isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, 2));
         assertThat(server.asked()).isEmpty();
         assertThat(stepDown.hasStoppedProposing()).isFalse();
+    }
+
+    @Test
+    void onlyAMemberThatTheSuccessorRefusesStopsAMove() {
+        allAnswerProbes();
+        assertThat(move(2, true, only(5, 2, Probed.NOT_ADMITTED)).verdict())
+                .isEqualTo(MoveVerdict.CANNOT_CONNECT);
+
+        String withoutFive = server.roster.text().replaceFirst("server\\.5=.*\n", "");
+        server.roster = Roster.fixed(1, Membership.parse(withoutFive));
+
+        assertThat(move(2, true, only(5, 2, Probed.NOT_ADMITTED)).verdict())
+                .isEqualTo(MoveVerdict.POSSIBLE);
     }
 
     @Test
