@@ -99,7 +99,9 @@ final class JoinGate {
                                                 + " does not have that address")
                                 .orElse(
                                         "that server is no member. To admit it, run zabra ensemble"
-                                                + " add"));
+                                            + " add. Without reconfigEnabled, reload all servers"
+                                            + " with member.admit=any until each has the new"
+                                            + " line"));
         return false;
     }
 

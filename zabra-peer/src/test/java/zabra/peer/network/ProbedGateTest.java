@@ -105,6 +105,16 @@ final class ProbedGateTest implements ConnectionLog {
     }
 
     @Test
+    void theRefusalOfANewServerHasAdviceForBothWaysToChangeTheMembers() {
+        probed.admitOnlyListed(true);
+
+        problem(false, 3, "host3");
+
+        assertThat(warnings.getFirst())
+                .contains("zabra ensemble add", "Without reconfigEnabled", "member.admit=any");
+    }
+
+    @Test
     void theProbesOfRelease050NameNoSenderAndAreAnswered() {
         probed.admitOnlyListed(true);
         List<PeerAddress> own = List.of(new PeerAddress("host1", 2));
