@@ -90,6 +90,21 @@ final class DiskScenariosTest {
         ensemble.complete(ensemble.serving().connect(emptied).get("/b", false));
     }
 
+    /** An empty ZooKeeper with db.autocreate=false reports that epoch. */
+    @Test
+    void anEmptyVoterThatReportsTheEpochMinusOneJoins() {
+        Machine emptied = ensemble.follower(0);
+        ensemble.rewrite(message ->
+                message instanceof QuorumMessage.ObserverInfo(_, var info)
+                        ? new QuorumMessage.ObserverInfo(-1, info)
+                        : message);
+        emptied.replaceDisk();
+        ensemble.start(emptied);
+
+        ensemble.complete(ensemble.serving().connect(emptied).get("/a", false));
+        assertThat(ensemble.sent(QuorumMessage.ObserverInfo.class)).isNotEmpty();
+    }
+
     @Test
     void aLeaderWhoseDiskIsBehindProposesNothingUntilItCatchesUp() {
         ensemble.leader().hangDisk(300_000);
