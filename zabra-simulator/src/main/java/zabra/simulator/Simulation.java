@@ -114,6 +114,7 @@ public final class Simulation {
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
         slowReadsInSomeSeeds(dice.named("files"));
+        admitOnlyListedInSomeSeeds(dice.named("admit"));
         pauses =
                 Pauses.areChosen(options, machineOptions) && !changes
                         ? new Pauses(world, checks, machines, machineOptions.tickMillis())
@@ -176,6 +177,13 @@ public final class Simulation {
         if (dice.oneIn(3)) {
             long nanosPerByte = dice.between(100L, 10_000L);
             machines.forEach(machine -> machine.slowReads(nanosPerByte));
+        }
+    }
+
+    /** Spare servers follow before a request announces them, so their seeds admit any server. */
+    private void admitOnlyListedInSomeSeeds(Dice dice) {
+        if (!changes && dice.nextBoolean()) {
+            machines.forEach(Machine::admitOnlyListed);
         }
     }
 

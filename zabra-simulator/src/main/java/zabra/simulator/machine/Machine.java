@@ -71,6 +71,7 @@ public final class Machine {
     private RecoveryOptions recovery = new RecoveryOptions(false, true, true);
 
     private boolean mayBeginEmpty = true;
+    private boolean admitsOnlyListed;
 
     /** The disks that {@link #loseDisk} has taken; null for none. */
     private MachineFiles lostFiles;
@@ -335,6 +336,15 @@ public final class Machine {
 
     boolean mayBeginEmpty() {
         return mayBeginEmpty;
+    }
+
+    /** Sets {@code member.admit=listed}. Counts from the next start. */
+    public void admitOnlyListed() {
+        admitsOnlyListed = true;
+    }
+
+    boolean admitsOnlyListed() {
+        return admitsOnlyListed;
     }
 
     private void awaitCopy() {

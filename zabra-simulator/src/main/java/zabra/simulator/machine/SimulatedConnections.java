@@ -89,6 +89,7 @@ final class SimulatedConnections {
     /** Listens, and reports to {@code inbox} from now on. */
     void open(EnsembleInbox inbox) {
         connections.open(inbox);
+        connections.admitOnlyListed(machine.admitsOnlyListed());
         Member.Endpoint endpoint = machine.place().self().endpoints().getFirst();
         listen(endpoint.electionAddress().toString(), connections::acceptElection);
         listen(endpoint.quorumAddress().toString(), connections::acceptQuorum);
@@ -146,6 +147,11 @@ final class SimulatedConnections {
     }
 
     private final class AllAtOnce implements Dialer {
+        @Override
+        public boolean hasAddress(String host, String address) {
+            return Network.literal(host).equals(address);
+        }
+
         @Override
         public void dial(List<PeerAddress> addresses, Outcome outcome) {
             if (addresses.isEmpty()) {
