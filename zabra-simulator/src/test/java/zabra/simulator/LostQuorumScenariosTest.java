@@ -143,19 +143,20 @@ final class LostQuorumScenariosTest {
     }
 
     @Test
-    void aFollowerAndAJoiningVoterReplaceAFrozenLeader() {
+    void aPauseOfTheLeaderCausesNoElectionWhileAVoterJoins() {
         start(MemberOptions.DEFAULT);
         first.kill();
         ensemble.delay(first, QuorumMessage.NewLeader.class);
         ensemble.start(first);
-        ensemble.run(START_MILLIS + 100);
-        ScriptedClient client = ensemble.connect(second);
-
-        leader.pause(FOR_EVER_MICROS);
+        ensemble.run(START_MILLIS + 1_000);
         ensemble.delayNoOtherLinks();
-        Operation write = client.create("/a");
-        ensemble.run(5 * ScriptedEnsemble.FAILOVER_MILLIS);
+        int joins = ensemble.sent(QuorumMessage.LeaderInfo.class).size();
 
-        assertThat(write.isOk()).isTrue();
+        leader.pause(2_500_000);
+        ensemble.run(3_000);
+        ensemble.release();
+        ensemble.await("the voter serves", first::isServing);
+
+        assertThat(ensemble.sent(QuorumMessage.LeaderInfo.class)).hasSize(joins);
     }
 }

@@ -14,9 +14,6 @@ final class JoinWatch {
 
     private long nextQuery;
 
-    /** Whether another voter has missed the leader since this server last heard the leader. */
-    private boolean doubted;
-
     JoinWatch(PhaseContext member) {
         this.member = member;
         heard();
@@ -24,20 +21,8 @@ final class JoinWatch {
 
     /** The leader has sent something, or is only now expected to. */
     void heard() {
-        doubted = false;
         heardAt = member.pace().running();
         nextQuery = member.now() + Voting.QUERY_MILLIS;
-    }
-
-    /**
-     * Another voter has no leader, or misses its leader. That voter may need this server's vote.
-     */
-    void doubt(LearningStage stage) {
-        if (nextQuery(stage) == Learners.NEVER) {
-            // The leader gets its whole time to answer.
-            heard();
-            doubted = true;
-        }
     }
 
     /** Queries the voters. Returns false if the leader has not answered for too long. */
@@ -53,12 +38,11 @@ final class JoinWatch {
         return false;
     }
 
-    /** A transfer would have to begin again, so this server alone does not give it up early. */
+    /** A transfer is never given up early, because it would have to begin again. */
     long nextQuery(LearningStage stage) {
         return switch (stage) {
             case DIALING, INTRODUCED, PROMISED, SYNCHRONIZED ->
-                    member.failover().isOn() || doubted ? nextQuery : Learners.NEVER;
-            case RECEIVING, SYNCHRONIZING -> doubted ? nextQuery : Learners.NEVER;
+                    member.failover().isOn() ? nextQuery : Learners.NEVER;
             default -> Learners.NEVER;
         };
     }

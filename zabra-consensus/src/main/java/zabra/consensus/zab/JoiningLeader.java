@@ -153,10 +153,6 @@ final class JoiningLeader implements Phase {
     public void voted(long from, Notification vote) {
         if (from == leader && vote.state() == PeerState.LEADING) {
             watch.heard();
-        } else if (answersQueries()
-                && member.roster().isVoter(from)
-                && (vote.query() || vote.state() == PeerState.LOOKING)) {
-            watch.doubt(stage);
         }
         boolean unanswered = stage == LearningStage.DIALING || stage == LearningStage.INTRODUCED;
         if (from != leader || !unanswered) {
@@ -168,11 +164,6 @@ final class JoiningLeader implements Phase {
         } else if (vote.leader() != leader && vote.electionEpoch() >= round) {
             fail(" votes for server " + vote.leader());
         }
-    }
-
-    /** ZooKeeper and older releases may not. A leader that can be moved is new enough. */
-    private boolean answersQueries() {
-        return movable && member.failover().isEnabled();
     }
 
     private void dialAgain(String why) {

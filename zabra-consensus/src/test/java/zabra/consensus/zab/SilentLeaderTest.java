@@ -10,13 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.consensus.zab.Recorder.RecordedLink;
-import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
-import zabra.protocol.quorum.QuorumMessage.LeaderInfo;
 import zabra.protocol.quorum.QuorumMessage.Lease;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Ping;
@@ -309,29 +307,6 @@ final class SilentLeaderTest {
         link.says(new Diff(z(2, 9)));
         follower.passStepwise(9 * TIMEOUT);
         assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, false, LOOKING", "true, true, FOLLOWING", "false, false, FOLLOWING"})
-    void aTransferEndsIfAnotherVoterMissesAZabraLeaderThatAnswersNoQuery(
-            boolean zabra, boolean answers, Role then) {
-        follower.zab.onClosed(link);
-        connectToNextLeader();
-        link.says(new LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, zabra));
-        follower.zab.onAcceptedEpochStored(3);
-        link.says(new Diff(z(2, 9)));
-        follower.passStepwise(3 * TIMEOUT);
-        follower.forget();
-
-        for (int i = 0; i < 3 * TIMEOUT / HEARTBEAT; i++) {
-            asks(3);
-            follower.passStepwise(HEARTBEAT);
-            if (follower.votes().contains("query 2") && answers) {
-                follower.vote(2, PeerState.LEADING, 2, 1);
-            }
-        }
-
-        assertThat(follower.zab.role()).isEqualTo(then);
     }
 
     @ParameterizedTest
