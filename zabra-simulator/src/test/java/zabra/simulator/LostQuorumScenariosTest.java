@@ -78,6 +78,22 @@ final class LostQuorumScenariosTest {
     }
 
     @Test
+    void pausesThatDisconnectNoClientKeepNoDeadClientsLock() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient dead = ensemble.connect(leader, 10_000);
+        ensemble.complete(dead.createEphemeral("/lock"));
+        first.kill();
+        dead.walkAway();
+
+        for (int i = 0; i < 2; i++) {
+            second.pause(3_500_000);
+            ensemble.run(8_000);
+        }
+
+        assertThat(leader.tree().sessions()).isEmpty();
+    }
+
+    @Test
     void timeWithoutALeaderDoesNotCountAgainstALocalSession() {
         start(new MemberOptions(true, true, false));
         ScriptedClient client = ensemble.connect(first, SHORTEST_SESSION_MILLIS);

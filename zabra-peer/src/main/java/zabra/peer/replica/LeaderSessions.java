@@ -154,21 +154,29 @@ final class LeaderSessions {
     }
 
     /**
-     * While the leader gets no new lease, no server answers clients. So each session whose lease
-     * has run out gets its full timeout again, as after an election.
+     * While the leader gets no new lease, no server answers clients. So each session whose client
+     * may have left gets its full timeout again, as after an election.
      *
      * <p>The time since the last renewal decides, and not the age of the lease. On a slow network
      * every lease may be too old for a short session, which would then never expire.
      */
     private void extendSilenced(long nowMillis) {
         long waitedMillis = nowMillis - leaseRenewedMillis;
-        if (leads && lease.isLimited() && waitedMillis > lease.lengthMillis(0)) {
+        if (leads && lease.isLimited() && waitedMillis > safeWaitMillis(0)) {
             tracker.forEach(session -> {
-                if (waitedMillis > lease.lengthMillis(session.timeoutMillis())) {
+                if (waitedMillis > safeWaitMillis(session.timeoutMillis())) {
                     session.touch(nowMillis);
                 }
             });
         }
+    }
+
+    /**
+     * A client leaves two leases after the last confirmation, at the earliest. Until then its pings
+     * renew its session. Half a lease is left for the age of that confirmation.
+     */
+    private long safeWaitMillis(int sessionTimeoutMillis) {
+        return lease.lengthMillis(sessionTimeoutMillis) * 3 / 2;
     }
 
     /** Marks the sessions whose timeout has passed. */
