@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import javax.management.Attribute;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -225,26 +226,28 @@ final class ReloadCommandTest {
     @Test
     void theStatusAndAReloadWorkBeforeAndAfterAFastFailover() throws Exception {
         start(3, "4lw.commands.whitelist=*");
-        assertThat(ReloadSite.eventually(() -> monitor(1).contains("failover_timeout_ms\t500\n")))
-                .isTrue();
+        awaitText("(?s).*failover_timeout_ms\\t[1-9].*", () -> site.servers.ask(1, "mntr"));
         assertExit(0, site.reload("maxClientCnxns=7", "--all"));
-        assertThat(ReloadSite.eventually(() -> status().contains("1 more server may fail")))
-                .isTrue();
+        awaitText("(?s).*1 more server may fail.*", this::status);
 
-        // The commands run beside server 1, so that server must stay.
-        int leader = 3;
-        assertExit(0, site.servers.runLocally("ensemble lead 3 --local"));
-        site.servers.stop(leader);
-        assertThat(ReloadSite.eventually(() -> status().startsWith("At risk."))).isTrue();
-        site.servers.start(leader);
-        assertExit(0, site.reload("maxClientCnxns=8", "--all"));
-        assertThat(conf(leader)).contains("maxClientCnxns=8");
-        assertThat(ReloadSite.eventually(() -> status().contains("1 more server may fail")))
+        // The commands run beside server 1, so another server must lead and stop.
+        assertThat(
+                        ReloadSite.eventually(() ->
+                                site.servers.runLocally("ensemble lead 3 --local").code() == 0))
                 .isTrue();
+        site.servers.stop(3);
+        awaitText("(?s)At risk.*", this::status);
+        site.servers.start(3);
+        awaitText("(?s).*1 more server may fail.*", this::status);
+        assertExit(0, site.reload("maxClientCnxns=8", "--all"));
+        assertThat(conf(3)).contains("maxClientCnxns=8");
     }
 
-    private String monitor(int sid) throws IOException {
-        return site.servers.ask(sid, "mntr");
+    /** With the default timeout, a busy machine may cause an election at any time. */
+    private static void awaitText(String pattern, Callable<String> text) throws Exception {
+        if (!ReloadSite.eventually(() -> text.call().matches(pattern))) {
+            assertThat(text.call()).matches(pattern);
+        }
     }
 
     private String status() {

@@ -55,7 +55,7 @@ final class FailoverTest extends LatchedEnsemble {
     @Test
     void aMovedLeaderDisconnectsNobodyAndTakesNoLatchAway() throws Exception {
         int moves = Integer.getInteger("interop.moves", 2);
-        try (Ensemble ensemble = startWithSteadyLeader()) {
+        try (Ensemble ensemble = start(withSteadyLeader())) {
             connectClients(ensemble);
             for (LatchedWriter client : clients.values()) {
                 client.watch();

@@ -57,8 +57,8 @@ abstract class LatchedEnsemble {
     }
 
     /** For a test that expects the same leader throughout: a busy machine causes no election. */
-    Ensemble startWithSteadyLeader() {
-        return start(withTicks(5 * LONG_TICK_MILLIS).with("failover.timeoutMs", "15000"));
+    static ServerOptions withSteadyLeader() {
+        return withTicks(5 * LONG_TICK_MILLIS).with("failover.timeoutMs", "15000");
     }
 
     void connectClients(Ensemble ensemble) throws Exception {

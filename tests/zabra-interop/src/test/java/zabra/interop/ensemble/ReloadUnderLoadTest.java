@@ -11,6 +11,9 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import zabra.interop.server.FourLetterWord;
+import zabra.interop.server.ServerOptions;
+import zabra.protocol.Zxid;
 import zabra.server.reports.Reload;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.Endpoints;
@@ -27,23 +30,25 @@ final class ReloadUnderLoadTest extends LatchedEnsemble {
 
     @Test
     void noClientIsDisconnectedAndNothingGrows() throws Exception {
-        reloadUnderLoad(Integer.getInteger("interop.reloads", 90));
+        reloadUnderLoad(withSteadyLeader(), Integer.getInteger("interop.reloads", 90));
     }
 
+    /** Sessions of four seconds need a machine that does nothing else. */
     @Tag("soak")
     @Test
-    void noClientIsDisconnectedAndNothingGrowsForLong() throws Exception {
-        reloadUnderLoad(Integer.getInteger("interop.reloads", 1_000));
+    void noClientIsDisconnectedAndNothingGrowsWithTheUsualTicks() throws Exception {
+        reloadUnderLoad(withTicks(2_000), Integer.getInteger("interop.reloads", 1_000));
     }
 
-    private void reloadUnderLoad(int reloads) throws Exception {
-        try (Ensemble ensemble = startWithSteadyLeader()) {
+    private void reloadUnderLoad(ServerOptions options, int reloads) throws Exception {
+        try (Ensemble ensemble = start(options)) {
             connectClients(ensemble);
             for (LatchedWriter client : clients.values()) {
                 client.watch();
             }
             awaitWritesAndLatch(clients.values());
             List<LatchedWriter> holder = holders();
+            long epoch = epoch(ensemble);
             for (int i = 0; i < reloads; i++) {
                 work();
                 reload(ensemble.member(1 + i % 3));
@@ -52,6 +57,7 @@ final class ReloadUnderLoadTest extends LatchedEnsemble {
             awaitWritesAndLatch(clients.values());
             System.out.printf(
                     "%d reloads, %d refused, %d writes%n", reloads, refused, checkWrites(ensemble));
+            assertThat(epoch(ensemble)).as("the epoch, with seed %s", seed).isEqualTo(epoch);
             assertThat(refused).isBetween(reloads / 4, reloads * 3 / 4);
             assertThat(clients.values())
                     .allMatch(client -> client.disconnects() == 0)
@@ -63,6 +69,10 @@ final class ReloadUnderLoadTest extends LatchedEnsemble {
         } finally {
             clients.values().forEach(LatchedWriter::close);
         }
+    }
+
+    private static long epoch(Ensemble ensemble) throws IOException {
+        return Zxid.epoch(Long.decode(FourLetterWord.zxid(ensemble.leader().port())));
     }
 
     private List<LatchedWriter> holders() {
