@@ -26,7 +26,7 @@ def run(files: dict[str, str], ci: str = "", arguments: tuple[str, ...] = ("fast
             Path(root, name).write_text(text)
         environment = {**os.environ, "CI": ci, "ZABRA_CI_REPEAT": "repeat"}
         done = subprocess.run([SCRIPT, *arguments], cwd=root, env=environment, stdout=subprocess.DEVNULL, check=False)
-        times = Path(root, f"target/ci/test-times-{arguments[0]}.txt").read_text()
+        times = next(Path(root).glob("target/ci/test-times-*.txt")).read_text()
         return Outcome(done.returncode == 0, times, Path(root, "repeat").read_text().splitlines())
 
 
@@ -74,7 +74,11 @@ class ResultsTest(unittest.TestCase):
                 files = report(case("ChartTest"), f"zabra-tree/target/surefire-reports/{suite}")
                 files |= {SOURCE: '@Tag("slow")\nclass TreeTest {}', "zabra-tree/pom.xml": pom}
                 self.assertEqual(run(files, arguments=(suite,)).has_passed, suite != expecting)
-                self.assertTrue(run(files, arguments=(suite, "--some")).has_passed)
+
+    def test_a_repeated_test_has_its_own_reports_and_needs_no_other_class(self) -> None:
+        files = report(case("ChartTest", "<failure/>")) | {SOURCE: "class TreeTest {}"}
+        files |= report(case("ChartTest"), "zabra-tree/target/surefire-reports/some")
+        self.assertTrue(run(files, arguments=("fast", "--some")).has_passed)
 
     def test_the_reports_of_another_suite_do_not_count(self) -> None:
         self.assertFalse(run(report(case("ChartTest")), arguments=("slow",)).has_passed)
