@@ -41,6 +41,7 @@ begin_job() {
 # await_job FUNCTION: if that job was begun, waits for its end, and prints its output.
 await_job() {
     [[ -n ${jobs_by_name[$1]:-} ]] || return 0
+    printf '\nWaiting for the job %s. Its output goes to target/ci/%s.log.\n' "$1" "$1"
     wait "${jobs_by_name[$1]}"
     unset "jobs_by_name[$1]"
     cat "$results/$1.log"
