@@ -180,7 +180,7 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     default void failoverTimeoutRaised(long millis) {}
 
     /**
-     * This learner leaves a silent leader, or this leader its silent followers. ZooKeeper would
+     * A learner leaves a silent leader, or a leader leaves its silent followers. ZooKeeper would
      * wait until syncLimit.
      */
     default void leaderSilent() {}

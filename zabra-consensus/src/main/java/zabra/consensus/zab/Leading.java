@@ -509,16 +509,16 @@ final class Leading implements Phase, Leader {
             return false;
         }
         Failover failover = member.failover();
-        boolean due =
-                stage == LeadingStage.ESTABLISHED
-                        ? failover.isOn()
-                                && broadcast.unansweredMillis() >= failover.timeoutMillis()
-                        // Voters that have deserted may not reach this server, which then
-                        // withdraws.
-                        : failover.isEnabled()
-                                && desertedAt() == NEVER
-                                && waiting.waitedMillis() >= failover.startTimeoutMillis();
-        return due && waiting.areNeeded();
+        if (stage == LeadingStage.ESTABLISHED) {
+            return failover.isOn()
+                    && broadcast.unansweredMillis() >= failover.timeoutMillis()
+                    && waiting.areNeeded();
+        }
+        // If voters have deserted, giveUp ends this phase, because it may also have to withdraw.
+        return failover.isEnabled()
+                && desertedAt() == NEVER
+                && waiting.waitedMillis() >= failover.startTimeoutMillis()
+                && waiting.areNeeded();
     }
 
     private void electWithWaitingVoters() {

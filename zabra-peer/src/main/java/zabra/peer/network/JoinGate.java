@@ -105,7 +105,7 @@ final class JoinGate {
         return false;
     }
 
-    /** The same for a probe, whose address it remembers. */
+    /** Judges a probe like a server that joins, and remembers the address of the probe. */
     boolean admitsProbe(long sid, String address) {
         probedFrom.put(sid, address);
         probedFrom.keySet().retainAll(membership.get().members().keySet());

@@ -172,8 +172,9 @@ final class LeaderSessions {
     }
 
     /**
-     * A client leaves two leases after the last confirmation, at the earliest. Until then its pings
-     * renew its session. Half a lease is left for the age of that confirmation.
+     * How long the lease may stay unrenewed before a client may leave. A client stays for at least
+     * two lease lengths after the last confirmation, and its pings renew its session meanwhile. The
+     * result is shorter, because a confirmation is already old when it arrives.
      */
     private long safeWaitMillis(int sessionTimeoutMillis) {
         return lease.lengthMillis(sessionTimeoutMillis) * 3 / 2;
