@@ -1,5 +1,9 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigWarning.Kind.NO_EFFECT;
+import static zabra.server.config.ConfigWarning.Kind.SYNTAX;
+import static zabra.server.config.ConfigWarning.Kind.UNSAFE;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +129,8 @@ final class ConfigAssembly {
         Path path = settings.get(key);
         if (path != null && !path.isAbsolute() && !path.startsWith(".") && !path.startsWith("..")) {
             settings.warn(
+                    SYNTAX,
+                    settings.setting(key),
                     settings.all().get(key).origin()
                             + ": "
                             + path
@@ -151,7 +157,8 @@ final class ConfigAssembly {
                                         + " such as clientPort=2181"));
             }
             if (!tls.securePort().isListening()) {
-                settings.warn("clientPort is not set: no client can connect");
+                settings.warn(
+                        NO_EFFECT, "clientPort", "clientPort is not set: no client can connect");
             }
         }
         return new ClientPortOptions(
@@ -177,8 +184,7 @@ final class ConfigAssembly {
         }
         if (settings.get(AccessKeys.SKIP_ACL)) {
             settings.warn(
-                    settings.say(
-                            AccessKeys.SKIP_ACL, "every client may read and change everything"));
+                    UNSAFE, AccessKeys.SKIP_ACL, "every client may read and change everything");
         }
         new IdentityWarnings(settings).check(families.superUsers());
         return new AuthConfig(

@@ -2,11 +2,13 @@ package zabra.server.config;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.server.config.ConfigKey.Applied;
 
@@ -22,29 +24,36 @@ public final class ConfigChange {
      * Live keys that may be meant for the new value of a fixed key. They wait while such a key
      * waits.
      */
-    private record Dependency(List<Applied<?>> keys, String fixedKeys) {}
+    private record Dependency(List<Applied<?>> keys, Set<String> fixedKeys) {}
 
     private static final List<Dependency> DEPENDENCIES =
             List.of(
-                    new Dependency(TLS_MODES, "tls\\.(certificate|key|authority)|ssl\\..*"),
+                    new Dependency(TLS_MODES, certificateKeys()),
                     new Dependency(
                             List.of(
                                     SaslKeys.REQUIRED,
                                     AccessKeys.ENFORCE_AUTH,
                                     AccessKeys.ENFORCE_SCHEMES),
-                            "authProvider|java\\.security.*|sasl.*|Digest.*|tls\\.certificate|secureClientPort"),
+                            loginKeys()),
                     new Dependency(
                             List.of(SaslKeys.SUPER_USER, SaslKeys.SUPER_PASSWORD),
-                            "java\\.security.*"),
-                    new Dependency(List.of(AccessKeys.SUPER_DIGEST), "Digest.*"),
+                            names(SaslKeys.JAAS_FILE)),
+                    new Dependency(
+                            List.of(AccessKeys.SUPER_DIGEST),
+                            names(AccessKeys.DIGEST_SCHEME, AccessKeys.DIGEST_ALGORITHM)),
                     new Dependency(
                             List.of(QuorumSaslKeys.PROVES, QuorumSaslKeys.DEMANDS),
-                            "quorum\\.auth.*|java\\.security.*"),
+                            names(
+                                    SaslKeys.JAAS_FILE,
+                                    QuorumSaslKeys.ENABLED,
+                                    QuorumSaslKeys.SERVER_SECTION,
+                                    QuorumSaslKeys.LEARNER_SECTION,
+                                    QuorumSaslKeys.SERVICE_PRINCIPAL)),
                     new Dependency(
                             List.of(
                                     SessionKeys.SESSION_TIMEOUT_MIN,
                                     SessionKeys.SESSION_TIMEOUT_MAX),
-                            "tickTime"));
+                            names(BasicKeys.TICK_TIME)));
 
     private final ServerConfig running;
     private final ServerConfig read;
@@ -67,8 +76,7 @@ public final class ConfigChange {
         }
         for (Dependency dependency : DEPENDENCIES) {
             changed.stream()
-                    .filter(name ->
-                            !liveKeys().contains(name) && name.matches(dependency.fixedKeys))
+                    .filter(dependency.fixedKeys::contains)
                     .findFirst()
                     .ifPresent(name ->
                             dependency.keys.forEach(key ->
@@ -76,6 +84,44 @@ public final class ConfigChange {
                                             key,
                                             KeyChange.NEEDS_RESTART + ", together with " + name)));
         }
+    }
+
+    private static Set<String> names(ConfigKey... keys) {
+        return Stream.of(keys)
+                .map(key -> key.names().key())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** The keys that decide which certificates a server shows and accepts. */
+    private static Set<String> certificateKeys() {
+        Set<String> all =
+                names(
+                        Stream.of(TlsKeys.CLIENT_KEYS, TlsKeys.QUORUM_KEYS)
+                                .flatMap(group -> group.all().stream())
+                                .filter(key -> !isLive(key))
+                                .toArray(ConfigKey[]::new));
+        all.removeAll(
+                names(
+                        TlsKeys.BORING_SSL,
+                        TlsKeys.PORT,
+                        TlsKeys.ADDRESS,
+                        TlsKeys.HANDSHAKES,
+                        TlsKeys.FIPS_MODE));
+        return all;
+    }
+
+    /** The keys that decide which schemes a client can use. */
+    private static Set<String> loginKeys() {
+        Set<String> all =
+                names(
+                        SaslKeys.JAAS_FILE,
+                        SaslKeys.SECTION,
+                        AccessKeys.DIGEST_SCHEME,
+                        AccessKeys.DIGEST_ALGORITHM,
+                        TlsKeys.CERTIFICATE,
+                        TlsKeys.PORT);
+        all.add(ConfigSource.AUTH_PROVIDERS);
+        return all;
     }
 
     /** The names of the keys that a reload can apply. */
@@ -114,9 +160,21 @@ public final class ConfigChange {
                             isTaken(key) ? KeyChange.APPLIED : KeyChange.WAITING,
                             shown(before.given, key),
                             shown(after.given, key),
-                            isTaken(key) ? "" : held.getOrDefault(key, KeyChange.NEEDS_RESTART)));
+                            isTaken(key)
+                                    ? effect(key)
+                                    : held.getOrDefault(key, KeyChange.NEEDS_RESTART)));
         }
         return all;
+    }
+
+    /** The default of {@code sslQuorum} follows from another key, so a removed line says little. */
+    private String effect(ConfigKey key) {
+        if (!TlsKeys.SERVERS.equals(key) || after.given.containsKey(key)) {
+            return "";
+        }
+        return serverTls(read).filter(QuorumTlsOptions::calls).isPresent()
+                ? "tls.certificate switches TLS on"
+                : "TLS is off";
     }
 
     /** The lines that another source overrides with another value. */
@@ -145,17 +203,10 @@ public final class ConfigChange {
 
     /** The warnings that the server has not logged yet. */
     public List<String> newWarnings() {
-        Set<String> known =
-                before.reading.warnings().stream()
-                        .map(ConfigChange::withoutPlaces)
-                        .collect(Collectors.toSet());
-        return after.reading.warnings().stream()
-                .filter(text -> !known.contains(withoutPlaces(text)))
+        return after.reading.warnings().entrySet().stream()
+                .filter(each -> !before.reading.warnings().containsValue(each.getValue()))
+                .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    private static String withoutPlaces(String warning) {
-        return warning.replaceAll("\\S+:\\d+", "");
     }
 
     /**
@@ -178,7 +229,7 @@ public final class ConfigChange {
                 && after.given.containsKey(TlsKeys.SERVERS)) {
             settings.problem(
                     after.given.get(TlsKeys.SERVERS).place()
-                            + "=false needs portUnification=true. First remove sslQuorum=false on"
+                            + "=false needs portUnification=true. First set sslQuorum=true on"
                             + " every server and reload. Then remove portUnification");
         }
         before.given.forEach((key, value) -> {

@@ -7,6 +7,15 @@ import java.util.List;
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1;
 
+    /** What the first mistake is about. */
+    public enum Kind {
+        /** A key, a server line, or the file that has them. */
+        SETTING,
+        MYID_MISSING,
+        MYID_WRONG
+    }
+
+    private final Kind kind;
     private final List<String> mistakes;
     private final String advice;
 
@@ -18,9 +27,18 @@ public final class ConfigException extends Exception {
      * @param advice how to start anyway; empty if that is impossible
      */
     public ConfigException(List<String> mistakes, String advice) {
+        this(Kind.SETTING, mistakes, advice);
+    }
+
+    ConfigException(Kind kind, List<String> mistakes, String advice) {
         super(String.join("\n", with(mistakes, advice)));
         this.mistakes = List.copyOf(mistakes);
         this.advice = advice;
+        this.kind = kind;
+    }
+
+    public Kind kind() {
+        return kind;
     }
 
     /** One line each: where, which key, what was given, what is allowed, how to fix it. */

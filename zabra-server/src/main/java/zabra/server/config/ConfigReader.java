@@ -1,5 +1,10 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigWarning.Kind.MEMBERS;
+import static zabra.server.config.ConfigWarning.Kind.NO_EFFECT;
+import static zabra.server.config.ConfigWarning.Kind.OTHER_SPELLING;
+import static zabra.server.config.ConfigWarning.Kind.UNKNOWN_KEY;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,7 +178,8 @@ public final class ConfigReader {
                                 + file.getFileName()
                                 + ".bak if that has text");
             }
-            throw new ConfigException(settings.problems(), settings.advice());
+            throw new ConfigException(
+                    settings.problemKind(), settings.problems(), settings.advice());
         }
     }
 
@@ -196,7 +202,7 @@ public final class ConfigReader {
                                     + data.get().refusal()
                                     + ". To run alone on purpose, write any line into the file"));
         }
-        settings.warn(data.get().warning());
+        settings.warn(MEMBERS, "data of a member", data.get().warning());
     }
 
     private static boolean isEmpty(Path file) {
@@ -221,6 +227,8 @@ public final class ConfigReader {
                         .findFirst();
         outside.ifPresent(line ->
                 settings.warn(
+                        MEMBERS,
+                        line.setting(),
                         file
                                 + " is not updated when the members change, because "
                                 + line.name()
@@ -263,17 +271,23 @@ public final class ConfigReader {
             RawSetting given, Settings settings, IndexedKeys families) {
         Optional<RawSetting> respelled = OtherSpellings.respell(given);
         if (respelled.isPresent()) {
-            settings.warn(given.origin() + OtherSpellings.warning(respelled.get()));
+            settings.warn(
+                    OTHER_SPELLING,
+                    given.setting(),
+                    given.origin() + OtherSpellings.warning(respelled.get()));
             put(respelled.get(), settings, families);
         } else if (isOfFile(OtherSpellings.withoutPrefix(given.name()))) {
-            settings.warn(given.origin() + " has no effect: ZooKeeper reads it only from the file");
+            settings.warn(
+                    NO_EFFECT,
+                    given.setting(),
+                    given.origin() + " has no effect: ZooKeeper reads it only from the file");
         } else {
             String text = given.origin() + " is not a known property" + suggestion(given.name());
             // Released versions start with such a property.
             if (ProtectionKeys.resembles(OtherSpellings.withoutPrefix(given.name()))) {
-                settings.warnOfRisk(ConfigRisk.MISSPELT_PROTECTION, text);
+                settings.warnOfRisk(ConfigRisk.MISSPELT_PROTECTION, given.name(), text);
             } else {
-                settings.warn(text);
+                settings.warn(UNKNOWN_KEY, given.name(), text);
             }
         }
     }
@@ -336,7 +350,7 @@ public final class ConfigReader {
                         ? "It looks like a misspelt security setting: correct or remove it"
                         : "It has no effect: correct or remove it";
         settings.refuseIfStrict(
-                text + (text.endsWith("?") ? " " : ". ") + advice + hint, strict || protects);
+                name, text + (text.endsWith("?") ? " " : ". ") + advice + hint, strict || protects);
     }
 
     private static String unknownVariable(String variable) {
@@ -367,8 +381,8 @@ public final class ConfigReader {
                         String text = given.place() + " has no effect: " + idle.why();
                         IgnoredKeys.risk(idle)
                                 .ifPresentOrElse(
-                                        risk -> settings.warnOfRisk(risk, text),
-                                        () -> settings.warn(text));
+                                        risk -> settings.warnOfRisk(risk, given.setting(), text),
+                                        () -> settings.warn(NO_EFFECT, given.setting(), text));
                     }
                 }
                 case Refused refused -> {

@@ -17,6 +17,8 @@ import zabra.server.config.ConfigKey.Applied;
 
 /** Where a configuration has come from, so that a running server can read it again. Immutable. */
 public final class ConfigSource {
+    /** The name of a change in any of the keys {@code authProvider.…}. */
+    static final String AUTH_PROVIDERS = "authProvider";
 
     /**
      * A change of the members moves these keys into the server lines, without changing their
@@ -32,7 +34,7 @@ public final class ConfigSource {
     record Reading(
             Map<ConfigKey, RawSetting> inFile,
             Map<String, String> mistakes,
-            List<String> warnings) {}
+            Map<String, ConfigWarning> warnings) {}
 
     private final ConfigReader reader;
     private final Optional<Path> file;
@@ -62,9 +64,9 @@ public final class ConfigSource {
                 new Reading(
                         new LinkedHashMap<>(settings.inFile()),
                         new LinkedHashMap<>(settings.mistakes()),
-                        settings.warnings());
+                        new LinkedHashMap<>(settings.warningsByText()));
         derived.put(
-                "authProvider",
+                AUTH_PROVIDERS,
                 List.of(
                         families.hasEnsembleScheme(),
                         families.hasKeyScheme(),

@@ -1,5 +1,9 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigWarning.Kind.MEMBERS;
+import static zabra.server.config.ConfigWarning.Kind.NO_EFFECT;
+import static zabra.server.config.ConfigWarning.Kind.OTHER_VALUE;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +95,7 @@ final class EnsembleAssembly {
         } else {
             settings.warnOfRisk(
                     ConfigRisk.NO_MEMBERS,
+                    settings.setting(EnsembleKeys.DYNAMIC_FILE),
                     settings.say(
                             EnsembleKeys.DYNAMIC_FILE,
                             "this file has no server lines, so the server runs alone; if it belongs"
@@ -109,10 +114,10 @@ final class EnsembleAssembly {
                                     + " add lines server.N=host:2888:3888, or remove the key"));
         } else if (settings.get(EnsembleKeys.PEER_TYPE) == Member.Role.OBSERVER) {
             settings.warn(
-                    settings.say(
-                            EnsembleKeys.PEER_TYPE,
-                            "no effect, because there are no lines server.N: the server stands"
-                                    + " alone, as in ZooKeeper"));
+                    NO_EFFECT,
+                    EnsembleKeys.PEER_TYPE,
+                    "no effect, because there are no lines server.N: the server stands"
+                            + " alone, as in ZooKeeper");
         }
         return Assembled.ALONE;
     }
@@ -120,6 +125,8 @@ final class EnsembleAssembly {
     private void warnOfQuorumLines(ServerLines servers) {
         for (RawSetting line : servers.quorumLines()) {
             settings.warn(
+                    NO_EFFECT,
+                    line.setting(),
                     line.origin() + ": " + line.name() + " has no effect without an ensemble");
         }
     }
@@ -149,6 +156,8 @@ final class EnsembleAssembly {
 
     private Assembled alone(ServerLines servers) {
         settings.warn(
+                MEMBERS,
+                "one server",
                 servers.place()
                         + ": Invalid configuration, only one server specified (ignoring): the"
                         + " server stands alone");
@@ -296,11 +305,15 @@ final class EnsembleAssembly {
         long voters = servers.voterCount();
         if (voters == 2) {
             settings.warn(
+                    MEMBERS,
+                    "two voters",
                     servers.place()
                             + ": No server failure will be tolerated. You need at least 3"
                             + " servers.");
         } else if (voters % 2 == 0) {
             settings.warn(
+                    MEMBERS,
+                    "even number",
                     servers.place()
                             + ": Non-optimal configuration, consider an odd number of servers.");
         }
@@ -328,13 +341,13 @@ final class EnsembleAssembly {
         if (settings.has(EnsembleKeys.PEER_TYPE)
                 && settings.get(EnsembleKeys.PEER_TYPE) != self.role()) {
             settings.warn(
-                    settings.say(
-                            EnsembleKeys.PEER_TYPE,
-                            "Peer type from servers list ("
-                                    + self.role()
-                                    + ", "
-                                    + servers.origin(self.sid()).origin()
-                                    + ") doesn't match peerType. Defaulting to servers list."));
+                    OTHER_VALUE,
+                    EnsembleKeys.PEER_TYPE,
+                    "Peer type from servers list ("
+                            + self.role()
+                            + ", "
+                            + servers.origin(self.sid()).origin()
+                            + ") doesn't match peerType. Defaulting to servers list.");
         }
     }
 

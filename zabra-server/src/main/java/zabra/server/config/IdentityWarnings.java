@@ -1,5 +1,7 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigWarning.Kind.UNMATCHED_IDENTITY;
+
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
@@ -31,6 +33,8 @@ record IdentityWarnings(Settings settings) {
             mistake(new Id(SaslAuthProvider.SCHEME, user), "")
                     .ifPresent(text ->
                             settings.warn(
+                                    UNMATCHED_IDENTITY,
+                                    user,
                                     "superUser.N="
                                             + Secrets.setting("superUser", user)
                                             + ": "
@@ -64,7 +68,7 @@ record IdentityWarnings(Settings settings) {
     }
 
     private void warn(ConfigKey key, String text) {
-        settings.warn(settings.say(key, text));
+        settings.warn(UNMATCHED_IDENTITY, key, text);
     }
 
     private Optional<String> mistake(Id id, String prefix) {

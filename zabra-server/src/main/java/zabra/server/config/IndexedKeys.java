@@ -1,5 +1,8 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigWarning.Kind.GIVEN_TWICE;
+import static zabra.server.config.ConfigWarning.Kind.NO_EFFECT;
+
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,6 +83,8 @@ final class IndexedKeys {
         membership.put(given.name(), given);
         if (before != null && file(before).equals(file(given))) {
             settings.warn(
+                    GIVEN_TWICE,
+                    given.setting(),
                     given.place() + " is given twice; this line is used, not " + before.origin());
         }
     }
@@ -92,7 +97,10 @@ final class IndexedKeys {
         for (RawSetting line : membership()) {
             if (line.isFlag()) {
                 membership.remove(line.name());
-                settings.warn(line.origin() + " has no effect, because dynamicConfigFile is set");
+                settings.warn(
+                        NO_EFFECT,
+                        line.setting(),
+                        line.origin() + " has no effect, because dynamicConfigFile is set");
             }
         }
     }
@@ -137,6 +145,7 @@ final class IndexedKeys {
             case null ->
                     settings.warnOfRisk(
                             ConfigRisk.AUTH_PROVIDER,
+                            given.setting(),
                             given.place()
                                     + "="
                                     + given.shown()

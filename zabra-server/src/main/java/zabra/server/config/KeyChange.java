@@ -6,7 +6,7 @@ import java.util.Optional;
  * What a reload does with one changed key or file. The values have no secrets.
  *
  * @param from empty for the default, and for a file
- * @param reason empty for an applied key
+ * @param reason why the key is not applied, or what its default means; else empty
  */
 public record KeyChange(
         String key, String state, Optional<String> from, Optional<String> to, String reason) {

@@ -1,6 +1,7 @@
 package zabra.server.config;
 
 import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+import static zabra.server.config.ConfigWarning.Kind.NO_EFFECT;
 import static zabra.server.config.Values.atLeast;
 import static zabra.server.config.Values.list;
 import static zabra.server.config.Values.matching;
@@ -213,10 +214,10 @@ final class MonitorKeys {
             for (ConfigKey key : List.of(METRICS_PORT, METRICS_HOST, SECURE_METRICS_PORT)) {
                 if (settings.has(key)) {
                     settings.warn(
-                            settings.say(
-                                    key,
-                                    "no effect, because metricsProvider.className is not that of"
-                                            + " Prometheus"));
+                            NO_EFFECT,
+                            key,
+                            "no effect, because metricsProvider.className is not that of"
+                                    + " Prometheus");
                 }
             }
             return new HttpConfig(health, HttpPortOptions.OFF, admin);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import zabra.server.config.ConfigException.Kind;
 
 /** Reads this server's id from the file {@code myid} in {@code dataDir}. */
 final class MyId {
@@ -20,23 +21,25 @@ final class MyId {
         String first;
         try {
             if (Files.notExists(file)) {
-                settings.problem(file + ": myid file is missing" + remedy);
+                settings.problem(Kind.MYID_MISSING, file + ": myid file is missing" + remedy);
                 return OptionalLong.empty();
             }
             first = TextFile.firstLine(file);
         } catch (IOException e) {
-            settings.problem(file + ": cannot be read: " + e.getMessage());
+            settings.problem(Kind.MYID_WRONG, file + ": cannot be read: " + e.getMessage());
             return OptionalLong.empty();
         }
         long sid;
         try {
             sid = Long.parseLong(first);
         } catch (NumberFormatException e) {
-            settings.problem(file + ": serverid " + first + " is not a number" + remedy);
+            settings.problem(
+                    Kind.MYID_WRONG, file + ": serverid " + first + " is not a number" + remedy);
             return OptionalLong.empty();
         }
         if (!servers.members().containsKey(sid)) {
             settings.problem(
+                    Kind.MYID_WRONG,
                     file
                             + ": My id "
                             + sid

@@ -53,4 +53,9 @@ record RawSetting(
     String hint() {
         return note.isEmpty() ? "" : "; " + note;
     }
+
+    /** The line without its place. It may have a secret. */
+    String setting() {
+        return name + "=" + value;
+    }
 }

@@ -19,12 +19,13 @@ final class Settings {
     /** A set, so that a value that is read twice is reported once. */
     private final Set<String> problems = new LinkedHashSet<>();
 
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Map<String, ConfigWarning> warnings = new LinkedHashMap<>();
     private final Map<String, ConfigRisk> risks = new LinkedHashMap<>();
     private final List<RawSetting> unknown = new ArrayList<>();
     private final Map<ConfigKey, RawSetting> inFile = new LinkedHashMap<>();
     private final Map<String, String> mistakes = new LinkedHashMap<>();
     private boolean refusedByStrictness;
+    private ConfigException.Kind problemKind = ConfigException.Kind.SETTING;
 
     /** Remembers a line of the file, even if another source overrides the line. */
     void noteLine(ConfigKey known, RawSetting line) {
@@ -37,7 +38,7 @@ final class Settings {
 
     /** Remembers a wrong line with which a server still starts, as ZooKeeper does. */
     void noteMistake(RawSetting line, String text) {
-        mistakes.put(line.name() + "=" + line.value(), text);
+        mistakes.put(line.setting(), text);
     }
 
     /** The messages by the text of their lines. */
@@ -53,6 +54,18 @@ final class Settings {
 
     void problem(String text) {
         problems.add(text);
+    }
+
+    void problem(ConfigException.Kind kind, String text) {
+        if (problems.isEmpty()) {
+            problemKind = kind;
+        }
+        problem(text);
+    }
+
+    /** The kind of the first problem. */
+    ConfigException.Kind problemKind() {
+        return problemKind;
     }
 
     /** Remembers a line with an unknown key, which may explain why another key is missing. */
@@ -82,14 +95,27 @@ final class Settings {
         return has(key) && !isValid(key, given.get(key));
     }
 
-    void warn(String text) {
-        warnings.add(text);
+    void warn(ConfigWarning.Kind kind, String subject, String text) {
+        warnings.put(text, new ConfigWarning(kind, subject));
+    }
+
+    /** Warns of a key, with its origin, name and value before the text. */
+    void warn(ConfigWarning.Kind kind, ConfigKey key, String text) {
+        warn(kind, setting(key), say(key, text));
+    }
+
+    /** See {@link RawSetting#setting}. */
+    String setting(ConfigKey key) {
+        return has(key) ? given.get(key).setting() : key.names().key();
     }
 
     /** Warns with the line's note, if it has one. */
     void warnOfNote(RawSetting line) {
         if (!line.note().isEmpty()) {
-            warn(line.place() + line.hint().replaceFirst(";", ":"));
+            warn(
+                    ConfigWarning.Kind.SYNTAX,
+                    line.setting(),
+                    line.place() + line.hint().replaceFirst(";", ":"));
         }
     }
 
@@ -97,17 +123,17 @@ final class Settings {
      * Reports an error, or a warning if {@code config.strict} is false. Call it after all sources
      * are read.
      */
-    void refuseIfStrict(String text, boolean byDefault) {
+    void refuseIfStrict(String name, String text, boolean byDefault) {
         if (Objects.requireNonNullElse(get(BasicKeys.STRICT), byDefault)) {
             problem(text);
             refusedByStrictness = true;
         } else {
-            warn(text);
+            warn(ConfigWarning.Kind.UNKNOWN_KEY, name, text);
         }
     }
 
-    void warnOfRisk(ConfigRisk risk, String text) {
-        warn(text);
+    void warnOfRisk(ConfigRisk risk, String subject, String text) {
+        warn(ConfigWarning.Kind.UNSAFE, subject, text);
         risks.put(text, risk);
     }
 
@@ -129,7 +155,11 @@ final class Settings {
     }
 
     List<String> warnings() {
-        return List.copyOf(warnings);
+        return List.copyOf(warnings.keySet());
+    }
+
+    Map<String, ConfigWarning> warningsByText() {
+        return warnings;
     }
 
     Map<ConfigKey, RawSetting> all() {
@@ -164,14 +194,14 @@ final class Settings {
         if (otherwise != null && otherwise.text().test(value.value())) {
             String text = say(key, otherwise.effect() + ", as in ZooKeeper" + expected);
             if (ProtectionKeys.isMisspeltSwitch(key, value.value())) {
-                warnOfRisk(ConfigRisk.MISSPELT_PROTECTION, text);
+                warnOfRisk(ConfigRisk.MISSPELT_PROTECTION, value.setting(), text);
             } else {
-                warn(text);
+                warn(ConfigWarning.Kind.OTHER_VALUE, value.setting(), text);
             }
             return otherwise.value();
         }
         if (otherwise == null && key.names().property() != ConfigKey.Property.NONE) {
-            warn(say(key, mistake + "; the default is used" + expected));
+            warn(ConfigWarning.Kind.OTHER_VALUE, key, mistake + "; the default is used" + expected);
         } else {
             problems.add(say(key, mistake + expected + value.hint()));
         }

@@ -1,6 +1,8 @@
 package zabra.server.config;
 
 import static zabra.server.config.ConfigKey.Trait.LOWERS_PROTECTION;
+import static zabra.server.config.ConfigWarning.Kind.OTHER_VALUE;
+import static zabra.server.config.ConfigWarning.Kind.UNSAFE;
 import static zabra.server.config.Values.atLeast;
 import static zabra.server.config.Values.choice;
 import static zabra.server.config.Values.exactlyYesOrNo;
@@ -130,11 +132,11 @@ final class StorageKeys {
 
     static StorageConfig storage(Settings settings, boolean member) {
         if (!settings.get(FORCE_SYNC)) {
-            settings.warn(settings.say(FORCE_SYNC, "a power cut loses acknowledged writes"));
+            settings.warn(UNSAFE, FORCE_SYNC, "a power cut loses acknowledged writes");
         }
         int snapCount = settings.get(SNAP_COUNT);
         if (snapCount < SNAP_COUNT_MIN) {
-            settings.warn(settings.say(SNAP_COUNT, "raised to " + SNAP_COUNT_MIN));
+            settings.warn(OTHER_VALUE, SNAP_COUNT, "raised to " + SNAP_COUNT_MIN);
             snapCount = SNAP_COUNT_MIN;
         }
         return new StorageConfig(
@@ -169,7 +171,7 @@ final class StorageKeys {
     static PurgeConfig purge(Settings settings) {
         int retain = settings.get(PURGE_RETAIN);
         if (retain < RETAIN_MIN) {
-            settings.warn(settings.say(PURGE_RETAIN, "raised to " + RETAIN_MIN));
+            settings.warn(OTHER_VALUE, PURGE_RETAIN, "raised to " + RETAIN_MIN);
             retain = RETAIN_MIN;
         }
         return new PurgeConfig(retain, settings.get(PURGE_INTERVAL));

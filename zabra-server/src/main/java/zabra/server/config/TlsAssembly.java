@@ -1,5 +1,9 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigWarning.Kind.NO_EFFECT;
+import static zabra.server.config.ConfigWarning.Kind.OTHER_VALUE;
+import static zabra.server.config.ConfigWarning.Kind.UNSAFE;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -226,10 +230,10 @@ final class TlsAssembly {
         if (!callsWithTls() && !(both && (own || settings.has(keys.keys.location())))) {
             if (both) {
                 settings.warn(
-                        settings.say(
-                                TlsKeys.SERVERS_BOTH,
-                                "no effect without a certificate; set ssl.quorum.keyStore.location"
-                                        + " and ssl.quorum.trustStore.location"));
+                        NO_EFFECT,
+                        TlsKeys.SERVERS_BOTH,
+                        "no effect without a certificate; set ssl.quorum.keyStore.location"
+                                + " and ssl.quorum.trustStore.location");
             }
             return Optional.empty();
         }
@@ -245,7 +249,7 @@ final class TlsAssembly {
         boolean zookeepers = settings.has(keys.keys.location());
         boolean fips = !settings.has(TlsKeys.FIPS_MODE) || settings.get(TlsKeys.FIPS_MODE);
         if (zookeepers && fips && !settings.has(keys.names)) {
-            settings.warn(LoadedConfig.UNCHECKED_HOST_NAMES);
+            settings.warn(UNSAFE, keys.names.names().key(), LoadedConfig.UNCHECKED_HOST_NAMES);
             return NameRules.UNCHECKED;
         }
         if (!settings.get(keys.names)) {
@@ -325,11 +329,11 @@ final class TlsAssembly {
                 keys.options(settings).or(() -> own(TlsKeys.AUTHORITY, null));
         if (store.isEmpty() && used && settings.has(asking)) {
             settings.warn(
-                    settings.say(
-                            asking,
-                            keys.location().names().key()
-                                    + " is not set: certificates of all authorities that this Java"
-                                    + " trusts are accepted"));
+                    UNSAFE,
+                    asking,
+                    keys.location().names().key()
+                            + " is not set: certificates of all authorities that this Java"
+                            + " trusts are accepted");
         }
         return store;
     }
@@ -362,9 +366,9 @@ final class TlsAssembly {
             settings.problem(settings.say(key, "none of these is safe; expected TLSv1.3,TLSv1.2"));
         } else if (!others.isEmpty()) {
             settings.warn(
-                    settings.say(
-                            key,
-                            String.join(", ", others) + " is ignored, because it is not safe"));
+                    OTHER_VALUE,
+                    key,
+                    String.join(", ", others) + " is ignored, because it is not safe");
         }
         return allowed;
     }

@@ -1,5 +1,10 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigWarning.Kind.GIVEN_TWICE;
+import static zabra.server.config.ConfigWarning.Kind.NO_EFFECT;
+import static zabra.server.config.ConfigWarning.Kind.OTHER_SPELLING;
+import static zabra.server.config.ConfigWarning.Kind.SYNTAX;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +39,11 @@ final class ZooCfg {
         ZooCfg lines = new ZooCfg(file, settings, families);
         for (RawSetting given : entries(file)) {
             Optional<RawSetting> respelled = OtherSpellings.respell(given);
-            respelled.ifPresent(
-                    line -> settings.warn(given.place() + OtherSpellings.warning(line)));
+            respelled.ifPresent(line ->
+                    settings.warn(
+                            OTHER_SPELLING,
+                            given.setting(),
+                            given.place() + OtherSpellings.warning(line)));
             lines.take(respelled.orElse(given));
         }
         return lines.unknown;
@@ -92,6 +100,8 @@ final class ZooCfg {
         RawSetting before = settings.all().get(known);
         if (onlyProperty && before != null && !isOfThisFile(before)) {
             settings.warn(
+                    NO_EFFECT,
+                    given.setting(),
                     given.place()
                             + " has no effect, because of "
                             + before.origin()
@@ -106,6 +116,8 @@ final class ZooCfg {
                         : "ZooKeeper does not see it behind the byte-order mark of the file";
         boolean counts = !given.behindMark() || !key.has(ConfigKey.Trait.LOWERS_PROTECTION);
         settings.warn(
+                SYNTAX,
+                given.name(),
                 given.place()
                         + (counts ? " takes effect here; " : " has no effect here either; ")
                         + reason
@@ -119,6 +131,8 @@ final class ZooCfg {
         RawSetting before = settings.all().get(known);
         if (before != null && isOfThisFile(before)) {
             settings.warn(
+                    GIVEN_TWICE,
+                    given.setting(),
                     given.place() + " is given twice; this line is used, not " + before.origin());
         }
         settings.put(known, given);
@@ -135,6 +149,8 @@ final class ZooCfg {
             return false;
         }
         settings.warn(
+                NO_EFFECT,
+                given.setting(),
                 given.place()
                         + " has no effect: ZooKeeper ignores this name in a file"
                         + (meant instanceof Applied<?>
