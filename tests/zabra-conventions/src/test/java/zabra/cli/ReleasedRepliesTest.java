@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
-import zabra.server.checklist.Assessment;
 import zabra.server.operations.Operations;
+import zabra.server.verdict.Assessment;
 
 /**
  * A released reply can still be read, and its fields keep their names and types. The samples have

@@ -2,62 +2,45 @@ package zabra.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import zabra.server.capacity.CapacityKind;
-import zabra.tools.status.FindingIds;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 
-/**
- * Scripts and {@code --accept} name findings by their ids, so a released id must stay. Many
- * findings need a rare fault, so this test looks for their ids in the sources that report them.
- */
+/** Scripts and {@code --accept} name findings by their ids, so a released id must stay. */
 final class ReleasedFindingsTest {
-    private static final Pattern QUOTED_ID = Pattern.compile("\"([a-z-]+)\"");
-    private static final String SERVER = "zabra-server/src/main/java/zabra/server/";
-    private static final String CHECK = "zabra-tools/src/main/java/zabra/tools/check";
-
-    private List<String> released(String command) throws Exception {
-        return Files.readAllLines(Path.of(getClass().getResource("released-findings.txt").toURI()))
-                .stream()
-                .filter(line -> line.startsWith(command + " "))
-                .map(line -> line.substring(command.length() + 1))
-                .toList();
-    }
-
-    private static Set<String> idsIn(String... directories) throws IOException {
-        Set<String> ids = new HashSet<>();
-        Stream.of(CapacityKind.values()).forEach(kind -> ids.add(kind.findingId()));
-        Path root = Repository.ofWorkingDirectory().root();
-        for (String directory : directories) {
-            for (Path file : new Repository(root.resolve(directory)).files(".java")) {
-                QUOTED_ID
-                        .matcher(Files.readString(file))
-                        .results()
-                        .forEach(id -> ids.add(id.group(1)));
-            }
-        }
-        return ids;
-    }
 
     @Test
-    void theStatusKeepsItsIds() throws Exception {
-        Set<String> reported = idsIn(SERVER + "checklist", SERVER + "forecast");
-        assertThat(released("status"))
-                .isNotEmpty()
-                .allMatch(FindingIds::isKnown)
-                .allMatch(reported::contains);
-        assertThat(released("status-ok")).isNotEmpty().allMatch(reported::contains);
+    void eachReleasedFindingKeepsItsIdAndItsSeverity() throws Exception {
+        List<String> released =
+                Files.readAllLines(
+                        Path.of(getClass().getResource("released-findings.txt").toURI()));
+        assertThat(Stream.of(FindingKind.values()).map(ReleasedFindingsTest::line))
+                .doesNotHaveDuplicates()
+                .containsAll(released.subList(1, released.size()));
     }
 
-    @Test
-    void theCheckKeepsItsOwnIds() throws Exception {
-        assertThat(released("check")).isNotEmpty().allMatch(idsIn(CHECK)::contains);
+    private static String line(FindingKind kind) {
+        String command = kind.scope() == FindingKind.Scope.STATUS ? "status" : "check";
+        return command + " " + kind.id() + " " + kind.severity().word();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ok, 0, fine",
+        "warning, 1, know",
+        "critical, 2, in-the-way",
+        "unknown, 3, unknown"
+    })
+    void eachSeverityKeepsItsExitCodeAndItsWords(String inStatus, int exitCode, String inCheck) {
+        Severity severity = Severity.of(inStatus);
+        assertThat(severity.word()).isEqualTo(inStatus);
+        assertThat(severity.exitCode()).isEqualTo(exitCode);
+        assertThat(severity.wordOfCheck()).isEqualTo(inCheck);
     }
 }

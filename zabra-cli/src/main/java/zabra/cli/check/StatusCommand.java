@@ -14,15 +14,15 @@ import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
-import zabra.server.checklist.Assessment;
-import zabra.server.reports.Finding.Severity;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
+import zabra.server.verdict.Assessment;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.FoundMembers;
 import zabra.tools.connect.LocalTarget;
 import zabra.tools.connect.Purpose;
 import zabra.tools.status.Bundle;
-import zabra.tools.status.FindingIds;
 import zabra.tools.status.StatusText;
 
 /** Says whether an ensemble is safe. */
@@ -93,9 +93,9 @@ public final class StatusCommand extends Subcommand {
                 report.note("Wrote " + bundle + ". " + Bundle.NOTICE);
             }
             Severity worst = Severity.of(assessment.severity());
-            return exitCode(worst == Severity.OK && !gaps.isEmpty() ? Severity.UNKNOWN : worst);
+            return (worst == Severity.OK && !gaps.isEmpty() ? Severity.UNKNOWN : worst).exitCode();
         } catch (IOException e) {
-            return fail("zabra: ", Failure.of(e), exitCode(Severity.UNKNOWN));
+            return fail("zabra: ", Failure.of(e), Severity.UNKNOWN.exitCode());
         }
     }
 
@@ -113,7 +113,9 @@ public final class StatusCommand extends Subcommand {
     /** A newer server may report an id that this command does not know. */
     private void warnOfUnknownIds(Assessment assessment) {
         for (String id : accepted) {
-            if (!FindingIds.isKnown(id)
+            if (FindingKind.of(id)
+                            .filter(kind -> kind.scope() == FindingKind.Scope.STATUS)
+                            .isEmpty()
                     && assessment.findings().stream().noneMatch(line -> line.id().equals(id))) {
                 report.warn(
                         "--accept="
@@ -145,15 +147,5 @@ public final class StatusCommand extends Subcommand {
             }
             throw e;
         }
-    }
-
-    /** The codes of Nagios plugins, which most monitors know. */
-    private static int exitCode(Severity severity) {
-        return switch (severity) {
-            case OK -> 0;
-            case WARNING -> 1;
-            case BLOCKER -> 2;
-            case UNKNOWN -> 3;
-        };
     }
 }

@@ -1,6 +1,8 @@
 package zabra.server.capacity;
 
 import java.util.Locale;
+import java.util.stream.Stream;
+import zabra.server.findings.FindingKind;
 
 /** A kind of limit, with the words that describe its use. */
 public enum CapacityKind {
@@ -10,81 +12,77 @@ public enum CapacityKind {
             "The znode %s",
             "A znode",
             "has %d %% of the data that a request can carry",
-            "Split or compress the data, or raise jute.maxbuffer on all servers and clients."),
+            FindingKind.CAPACITY_ZNODE_SIZE),
     CHILD_LIST(
             "childList",
             "bytes",
             "The list of children of %s",
             "A list of children",
             "takes %d %% of a Java client's default buffer",
-            "Delete children, spread them over more parents, or raise jute.maxbuffer in all clients"
-                    + " that list them."),
+            FindingKind.CAPACITY_CHILD_LIST),
     SEQUENCE_COUNTER(
             "sequenceCounter",
             "creates",
             "The parent %s",
             "A parent",
             "has used %d %% of its sequence numbers",
-            "Let the clients use a new parent, or delete this one and create it again."),
+            FindingKind.CAPACITY_SEQUENCE_COUNTER),
     SESSION_EPHEMERALS(
             "sessionEphemerals",
             "bytes",
             "The ephemerals of session %s",
             "The ephemerals of a session",
             "fill %d %% of the transaction that will close it",
-            "Spread the ephemerals over more sessions, or shorten their paths. Zabra can close a"
-                    + " larger session, but ZooKeeper writes a transaction that it cannot read."),
+            FindingKind.CAPACITY_SESSION_EPHEMERALS),
     SESSION_WATCHES(
             "sessionWatches",
             "bytes",
             "The watches of session %s",
             "The watches of a session",
             "fill %d %% of one setWatches request",
-            "Use fewer watches, or a recursive one. Beyond the limit a client can only reconnect if"
-                    + " it splits that request, as ZooKeeper's Java client does."),
+            FindingKind.CAPACITY_SESSION_WATCHES),
     TENANT_EPHEMERALS(
             "tenantEphemerals",
             "ephemerals",
             "The ephemerals of %s",
             "The ephemerals of a tenant",
             "have reached %d %% of the allowed number",
-            "Delete ephemerals, or raise the limit with zabra limit set."),
+            FindingKind.CAPACITY_TENANT_EPHEMERALS),
     TENANT_WATCHES(
             "tenantWatches",
             "watches",
             "The watches of %s",
             "The watches of a tenant",
             "have reached %d %% of the allowed number",
-            "Remove watches, or raise the limit with zabra limit set."),
+            FindingKind.CAPACITY_TENANT_WATCHES),
     WATCH_MEMORY(
             "watchMemory",
             "bytes",
             "The watches, of which session %s has the most,",
             "The watches",
             "take %d %% of their memory",
-            "Remove watches, or give the server more heap with ZK_SERVER_HEAP."),
+            FindingKind.CAPACITY_WATCH_MEMORY),
     TREE_MEMORY(
             "treeMemory",
             "bytes",
             "The tree below %s",
             "The tree",
             "takes %d %% of its memory",
-            "Give the server more heap with ZK_SERVER_HEAP, or raise memory.budgetBytes if it is"
-                    + " set. Or delete znodes."),
+            FindingKind.CAPACITY_TREE_MEMORY),
     DISK(
             "disk",
             "bytes",
             "The disk of %s",
             "A data disk",
             "is %d %% full",
-            "Check the disk. Enlarge it, or remove old snapshots and logs with zabra purge."),
+            FindingKind.CAPACITY_DISK),
     CERTIFICATE(
             "certificate",
             "seconds",
             "The certificate %s,",
             "A certificate",
             "has used %d %% of the time in which to renew it",
-            "Renew it. The server loads the new files without a restart.");
+            FindingKind.CAPACITY_CERTIFICATE);
 
     final String id;
     final String unit;
@@ -98,16 +96,21 @@ public enum CapacityKind {
     /** Ends the sentence, and has a place for the percentage. */
     final String predicate;
 
-    private final String advice;
+    private final FindingKind finding;
 
     CapacityKind(
-            String id, String unit, String named, String unnamed, String predicate, String advice) {
+            String id,
+            String unit,
+            String named,
+            String unnamed,
+            String predicate,
+            FindingKind finding) {
         this.id = id;
         this.unit = unit;
         this.named = named;
         this.unnamed = unnamed;
         this.predicate = predicate;
-        this.advice = advice;
+        this.finding = finding;
     }
 
     /** Its name in metrics, such as {@code znode_size}. */
@@ -115,19 +118,17 @@ public enum CapacityKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * The id of the finding for a kind, such as {@code capacity-znode-size} for {@code znodeSize}.
-     */
-    public static String findingId(String kind) {
-        return "capacity-" + kind.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+    /** The kind with a name such as {@code znodeSize}. */
+    public static CapacityKind of(String id) {
+        return Stream.of(values()).filter(kind -> kind.id.equals(id)).findFirst().orElseThrow();
     }
 
-    public String findingId() {
-        return findingId(id);
+    public FindingKind finding() {
+        return finding;
     }
 
     public String advice() {
-        return advice;
+        return finding.advice();
     }
 
     /** Whether all servers of an ensemble measure the same amount. */

@@ -3,8 +3,8 @@ package zabra.server.capacity;
 import java.util.Locale;
 import java.util.Optional;
 import zabra.protocol.Printable;
+import zabra.server.findings.Finding;
 import zabra.server.monitoring.CapacityWarning;
-import zabra.server.reports.Finding;
 import zabra.server.reports.Reports;
 
 /**

@@ -71,7 +71,7 @@ final class LastBackup {
         return store.map(mark ->
                         new ServerFacts.Store(
                                 mark.restorable, clock.monotonicMillis() - mark.monotonicMillis))
-                .filter(known -> known.ageMillis() <= FactFindings.SINGLE_MILLIS_MAX);
+                .filter(known -> known.ageMillis() <= Backup.SINGLE_MILLIS_MAX);
     }
 
     /** Empty if there was none, or the file is damaged. */

@@ -12,14 +12,11 @@ import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 
 /** Finds out whether everybody who reaches a client port can change the tree. */
 final class OpenTree {
-    /** The status shows this finding even if older or silent servers do not tell it. */
-    static final String RULES = "access-rules";
-
-    private static final String ID = "tree-open";
 
     /** The other schemes give an identity to everybody: {@code digest} takes any password. */
     private static final Set<String> CHECKED_SCHEMES = Set.of("sasl", "x509");
@@ -28,30 +25,28 @@ final class OpenTree {
 
     static Finding check(ServerConfig config, List<Acl> root, AccessControl access) {
         if (access.keepsStrangersFromRoot()) {
-            return Finding.ok(
-                    ID,
+            return FindingKind.TREE_OPEN.fine(
                     "Access rules keep strangers from writing to /"
                             + (access.state().stored().trial().isPresent()
                                     ? ", but they are only on trial."
                                     : "."));
         }
         if (admitsOnlyKnownClients(config)) {
-            return Finding.ok(ID, "Only clients with a login or a certificate can connect.");
+            return FindingKind.TREE_OPEN.fine(
+                    "Only clients with a login or a certificate can connect.");
         }
         if (config.auth().skipAcl()) {
-            return Finding.warning(
-                    ID, "The tree is open to everybody: no ACL is checked.", "Remove skipACL=yes.");
+            return FindingKind.TREE_OPEN.found(
+                    "The tree is open to everybody: no ACL is checked.", "Remove skipACL=yes.");
         }
         if (root.stream()
                 .anyMatch(entry ->
                         entry.id().equals(Id.ANYONE) && (entry.perms() & ~Acl.READ) != 0)) {
-            return Finding.warning(
-                    ID,
-                    "The tree is open to everybody: any client may change /.",
-                    "Lock it with zabra access (docs/access.md), or require a login.");
+            return FindingKind.TREE_OPEN.found(
+                    "The tree is open to everybody: any client may change /.");
         }
-        return Finding.ok(
-                ID, "The ACL of / keeps strangers from writing. Other ACLs were not read.");
+        return FindingKind.TREE_OPEN.fine(
+                "The ACL of / keeps strangers from writing. Other ACLs were not read.");
     }
 
     /** Which access rules are in force, and what may be wrong with them. */
@@ -60,12 +55,11 @@ final class OpenTree {
         AccessState state = access.state();
         if (state.enforced() != null && !access.hasUnreadableRules()) {
             TreeRules rules = new TreeRules(state.stored().text(), state.change().wallMillis());
-            found.add(Finding.ok(RULES, "Access rules: " + rules.describe() + "."));
+            found.add(FindingKind.ACCESS_RULES.fine("Access rules: " + rules.describe() + "."));
         }
         for (long sid : access.ignoringServers()) {
             found.add(
-                    Finding.warning(
-                            "access-ignored",
+                    FindingKind.ACCESS_IGNORED.found(
                             "Server " + sid + " serves clients, and may ignore the access rules.",
                             isMember.test(sid)
                                     ? "Update or stop that server: docs/access.md#older-servers"
@@ -74,10 +68,9 @@ final class OpenTree {
         }
         if (access.hasUnreadableRules()) {
             found.add(
-                    Finding.critical(
-                            "access-unreadable",
-                            "The access rules cannot be read, so only administrators have access.",
-                            "Run zabra access off, and apply the rules again."));
+                    FindingKind.ACCESS_UNREADABLE.found(
+                            "The access rules cannot be read, so only administrators have"
+                                    + " access."));
         }
         return found;
     }

@@ -17,17 +17,18 @@ import zabra.server.capacity.CapacityKind;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.ServerStorage;
 import zabra.server.events.ServerEvents;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.forecast.Forecast;
-import zabra.server.forecast.NextStart;
 import zabra.server.metrics.LiveServerStatus;
 import zabra.server.monitoring.CapacityWarning;
 import zabra.server.monitoring.ServerVersion;
-import zabra.server.reports.Finding;
 import zabra.server.reports.ServerFacts;
 import zabra.server.reports.ServerFacts.Backup;
 import zabra.server.reports.ServerFacts.OwnFinding;
 import zabra.server.run.DamageStats;
 import zabra.server.run.SharedRead;
+import zabra.server.verdict.Findings;
 
 /**
  * Collects this server's facts when somebody asks. It needs neither a quorum nor the replica
@@ -100,12 +101,18 @@ public final class OwnFacts {
                         ? List.of()
                         : forecast.findings().stream().map(Finding::id).toList();
         Map<String, Boolean> open = new TreeMap<>();
-        Stream.of(NextStart.FAILS, NextStart.DIFFERS, NextStart.UNKNOWN, Forecast.DISK_FAILS)
+        Stream.of(
+                        FindingKind.RESTART_FAILS,
+                        FindingKind.RESTART_DIFFERS,
+                        FindingKind.RESTART_UNKNOWN,
+                        FindingKind.SERVER_DISK_FAILS)
+                .map(FindingKind::id)
                 .forEach(id -> open.put(id, found.contains(id)));
         open.put(
-                FailoverFindings.LINK, forecast.links().stream().anyMatch(ServerFacts.Link::fails));
+                FindingKind.ENSEMBLE_LINK.id(),
+                forecast.links().stream().anyMatch(ServerFacts.Link::fails));
         open.put(
-                FactFindings.UNRESTORABLE,
+                FindingKind.BACKUP_UNRESTORABLE.id(),
                 lastBackup.store().filter(store -> !store.restorable()).isPresent());
         config.get().monitor().accepted().forEach(id -> open.replace(id, false));
         Map<String, Boolean> byKey = new TreeMap<>();
@@ -122,7 +129,7 @@ public final class OwnFacts {
         Optional<Measured> ofTree = measuring.join();
         Optional<Seen> seen = reading.join();
         List<Finding> found = troubles();
-        boolean diskWaits = found.stream().anyMatch(one -> one.id().equals("server-disk-slow"));
+        boolean diskWaits = found.stream().anyMatch(one -> one.is(FindingKind.SERVER_DISK_SLOW));
         forecast.findings().stream()
                 .filter(one -> !diskWaits || one.severity() != Finding.Severity.OK)
                 .forEach(found::add);
@@ -202,17 +209,17 @@ public final class OwnFacts {
     public static List<Finding> limits(List<CapacityWarning> warnings) {
         if (warnings.isEmpty()) {
             return List.of(
-                    Finding.ok("capacity", "No limit, full disk or end of a certificate is near."));
+                    FindingKind.CAPACITY.fine(
+                            "No limit, full disk or end of a certificate is near."));
         }
         return warnings.stream().map(OwnFacts::limit).toList();
     }
 
     private static Finding limit(CapacityWarning near) {
-        String id = CapacityKind.findingId(near.kind());
+        FindingKind kind = CapacityKind.of(near.kind()).finding();
         Finding found =
-                Finding.warning(
-                        id, near.message(), near.advice() + " Details: zabra top --view capacity");
-        boolean expired = id.equals(CapacityKind.CERTIFICATE.findingId()) && near.share() >= 1;
+                kind.found(near.message(), near.advice() + " Details: zabra top --view capacity");
+        boolean expired = kind == FindingKind.CAPACITY_CERTIFICATE && near.share() >= 1;
         return expired ? found.as(Finding.Severity.BLOCKER) : found;
     }
 
@@ -225,26 +232,21 @@ public final class OwnFacts {
         List<Finding> found = new ArrayList<>();
         if (status.refusesGrowth()) {
             found.add(
-                    Finding.critical(
-                            "server-memory-full",
-                            "The memory is full, so writes that add data are refused.",
-                            "Delete znodes, or give all servers more heap."));
+                    FindingKind.SERVER_MEMORY_FULL.found(
+                            "The memory is full, so writes that add data are refused."));
         }
         long busyMillis = logWaitMillis();
         if (busyMillis > Math.max(SLOW_MILLIS, config.get().storage().fsyncWarningMillis())) {
             found.add(
-                    Finding.warning(
-                            "server-disk-slow",
+                    FindingKind.SERVER_DISK_SLOW.found(
                             "The log has been waiting for the disk for "
                                     + Finding.duration(busyMillis)
-                                    + ". Writes wait if the quorum needs this server.",
-                            "Look at the disk of dataLogDir."));
+                                    + ". Writes wait if the quorum needs this server."));
         }
         long readMillis = disk.runningMillis();
         if (readMillis > SLOW_MILLIS) {
             found.add(
-                    Finding.warning(
-                            Forecast.DISK_FAILS,
+                    FindingKind.SERVER_DISK_FAILS.found(
                             "A read of dataDir has been waiting for the disk for "
                                     + Finding.duration(readMillis)
                                     + ".",
@@ -257,8 +259,7 @@ public final class OwnFacts {
             found.add(LogFindings.waiting());
         } else if (damage.damagedFiles() > 0 || damage.isUnrepaired()) {
             found.add(
-                    Finding.warning(
-                            "server-damaged",
+                    FindingKind.SERVER_DAMAGED.found(
                             "Snapshots or logs are damaged.",
                             "Check the disk. The server's log names the files. When a new snapshot"
                                 + " covers the damage, delete a damaged snapshot, and leave a"

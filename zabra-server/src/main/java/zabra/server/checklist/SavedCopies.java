@@ -8,13 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.ReplacedData;
 
 /** Finds the saved copies of a server by their names. It does not read them. */
 final class SavedCopies {
-    private static final String ID = "saved-copy";
 
     private SavedCopies() {}
 
@@ -25,8 +25,7 @@ final class SavedCopies {
                     ReplacedData.copies(FileSystemDisk.forReading(directory))) {
                 String name = dirs.data().relativize(directory.resolve(copy.name())).toString();
                 found.add(
-                        Finding.warning(
-                                ID,
+                        FindingKind.SAVED_COPY.found(
                                 "The saved copy "
                                         + name
                                         + " in dataDir may hold writes that the ensemble has"
@@ -39,8 +38,7 @@ final class SavedCopies {
         List<String> replaced = savedByCommands(dirs.data());
         if (!replaced.isEmpty()) {
             found.add(
-                    Finding.warning(
-                            ID,
+                    FindingKind.SAVED_COPY.found(
                             "Writes that a restore or a rescue has dropped may be in dataDir, in "
                                     + String.join(", ", replaced)
                                     + ".",
@@ -49,7 +47,7 @@ final class SavedCopies {
                                     + comparison(replaced.getLast())));
         }
         return found.isEmpty()
-                ? List.of(Finding.ok(ID, "No saved copy holds dropped writes."))
+                ? List.of(FindingKind.SAVED_COPY.fine("No saved copy holds dropped writes."))
                 : found;
     }
 

@@ -8,7 +8,8 @@ import zabra.server.config.AuthConfig;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.reports.ServerFacts.Setting;
 
 /** Compares a configuration with the production checklist. */
@@ -19,35 +20,28 @@ final class SettingFindings {
         List<Finding> found = new ArrayList<>();
         if (!config.storage().log().forceSync()) {
             found.add(
-                    Finding.warning(
-                            "sync-off",
-                            "The log is not synced, so a power failure loses acknowledged writes.",
-                            "Remove forceSync=no."));
+                    FindingKind.SYNC_OFF.found(
+                            "The log is not synced, so a power failure loses acknowledged"
+                                    + " writes."));
         }
         if (config.purge().interval().isZero()) {
             found.add(
-                    Finding.warning(
-                            "purge-off",
-                            "Nothing deletes old snapshots and logs, so the disk fills up.",
-                            "Set autopurge.purgeInterval=1."));
+                    FindingKind.PURGE_OFF.found(
+                            "Nothing deletes old snapshots and logs, so the disk fills up."));
         }
         boolean plainServers = config.ensemble().filter(SettingFindings::isPlain).isPresent();
         if (takesPlainClients(config) || plainServers) {
             found.add(
-                    Finding.warning(
-                            "tls-off",
+                    FindingKind.TLS_OFF.found(
                             takesPlainClients(config)
                                     ? "Clients can connect without TLS."
-                                    : "Servers can connect to each other without TLS.",
-                            "Switch on TLS: docs/security.md"));
+                                    : "Servers can connect to each other without TLS."));
         }
         if (!hasAdministrator(config)) {
             found.add(
-                    Finding.warning(
-                            "administrator-none",
+                    FindingKind.ADMINISTRATOR_NONE.found(
                             "Only the servers' own user can see or limit clients. The console has"
-                                    + " no administrator.",
-                            "Set load.administrators: docs/load.md#administrators"));
+                                    + " no administrator."));
         }
         config.ensemble().ifPresent(ensemble -> checkMember(config, ensemble, found));
         return found;
@@ -58,26 +52,19 @@ final class SettingFindings {
         if (config.identity().cluster().isEmpty()
                 || (!ensemble.mayBegin() && config.storage().recovery().autocreate())) {
             found.add(
-                    Finding.warning(
-                            "disk-unguarded",
-                            "A server that starts with an empty or wrong disk can lose writes.",
-                            "Set db.autocreate=agreed, and the same cluster.name on all servers."));
+                    FindingKind.DISK_UNGUARDED.found(
+                            "A server that starts with an empty or wrong disk can lose writes."));
         }
         if (admitsStrangers(ensemble.ports())) {
             found.add(
-                    Finding.warning(
-                            "join-open",
+                    FindingKind.JOIN_OPEN.found(
                             "Anybody who reaches the quorum port can join as a server, and read or"
-                                    + " change all data.",
-                            "Set member.admit=listed, or require TLS or logins between servers:"
-                                    + " docs/security.md"));
+                                    + " change all data."));
         }
         if (!ensemble.reconfiguration()) {
             found.add(
-                    Finding.warning(
-                            "reconfig-off",
-                            "Replacing a machine needs a restart of all servers.",
-                            "Set reconfigEnabled=true."));
+                    FindingKind.RECONFIG_OFF.found(
+                            "Replacing a machine needs a restart of all servers."));
         }
     }
 

@@ -1,4 +1,4 @@
-/** Makes the findings of {@code zabra status}: those of one server, and those of the ensemble. */
+/** Makes the findings that one server has about itself. */
 @NullMarked
 package zabra.server.checklist;
 

@@ -7,17 +7,18 @@ import java.util.Optional;
 import java.util.Set;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
-import zabra.server.checklist.Assessment;
-import zabra.server.checklist.Findings;
 import zabra.server.checklist.OwnFacts;
 import zabra.server.config.ServerConfig;
 import zabra.server.control.Dispatcher;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.monitoring.ServerVersion;
 import zabra.server.operations.Operations;
-import zabra.server.reports.Finding;
-import zabra.server.reports.Finding.Severity;
+import zabra.server.verdict.Assessment;
+import zabra.server.verdict.Findings;
 
 /**
  * Answers the calls of the view Overview. It needs no session, so it works without a quorum.
@@ -70,8 +71,7 @@ record OverviewApi(
             found.add(Findings.notServing().as(Severity.BLOCKER).about("this server"));
         }
         found.add(
-                Finding.unknown(
-                        "ensemble-members-unknown",
+                FindingKind.ENSEMBLE_MEMBERS_UNKNOWN.found(
                         "You may not see the members and their findings.",
                         "Log in with permission to read /zookeeper/config."));
         return Assessment.of(found);

@@ -10,10 +10,12 @@ import zabra.network.timer.PeriodicTask;
 import zabra.peer.Peer;
 import zabra.peer.port.Clock;
 import zabra.server.data.ServerStorage;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.reports.Finding;
 import zabra.server.reports.ServerFacts;
 import zabra.server.run.SharedRead;
+import zabra.server.verdict.Findings;
 import zabra.storage.FailureText;
 
 /**
@@ -22,8 +24,6 @@ import zabra.storage.FailureText;
  * Thread-safe.
  */
 public final class Forecast implements AutoCloseable {
-
-    public static final String DISK_FAILS = "server-disk-fails";
 
     private static final Duration TICK = Duration.ofSeconds(2);
 
@@ -124,7 +124,7 @@ public final class Forecast implements AutoCloseable {
                         restart.last(ServerFacts.EVIDENCE_MILLIS_MAX)
                                 .orElseGet(() ->
                                         List.of(
-                                                NextStart.unknown(
+                                                Findings.restartUnknown(
                                                         "the check has not finished",
                                                         "Ask again. If this lasts, look at its"
                                                                 + " disks and at DNS."))));
@@ -136,13 +136,10 @@ public final class Forecast implements AutoCloseable {
         if (!problem.isEmpty()) {
             found.removeIf(one -> one.severity() == Finding.Severity.OK);
             found.add(
-                    Finding.warning(
-                            DISK_FAILS,
+                    FindingKind.SERVER_DISK_FAILS.found(
                             "The server could not store the next epoch or begin the next log: "
                                     + problem
-                                    + ".",
-                            "Check the space, the inodes, the mount and the permissions of dataDir"
-                                    + " and dataLogDir."));
+                                    + "."));
         }
         return found;
     }

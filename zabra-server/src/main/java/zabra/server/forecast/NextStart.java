@@ -24,13 +24,15 @@ import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
 import zabra.server.data.ServerStorage;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.ports.ServerLogins;
-import zabra.server.reports.Finding;
 import zabra.server.run.StartException;
 import zabra.server.start.NeededPort;
 import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
+import zabra.server.verdict.Findings;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FailureText;
 import zabra.storage.FileSystemDisk;
@@ -42,11 +44,6 @@ import zabra.storage.StorageException;
  * #checkFiles}.
  */
 public final class NextStart {
-
-    public static final String FAILS = "restart-fails";
-    public static final String DIFFERS = "restart-differs";
-    public static final String UNKNOWN = "restart-unknown";
-    public static final String GOOD = "restart";
 
     /** The server may replace a file during an attempt. */
     private static final int ATTEMPTS = 3;
@@ -104,7 +101,7 @@ public final class NextStart {
             found = attempt();
         }
         return found.isEmpty()
-                ? List.of(Finding.ok(GOOD, "Each server would restart as it runs now."))
+                ? List.of(FindingKind.RESTART.fine("Each server would restart as it runs now."))
                 : found;
     }
 
@@ -136,17 +133,11 @@ public final class NextStart {
 
     private static List<Finding> fails(String why, String remedy) {
         return List.of(
-                Finding.warning(
-                        FAILS,
+                FindingKind.RESTART_FAILS.found(
                         "The server would not come back with its data: "
                                 + why
                                 + (why.endsWith(".") ? "" : "."),
                         remedy));
-    }
-
-    public static Finding unknown(String why, String remedy) {
-        return Finding.unknown(
-                UNKNOWN, "It is unknown whether the server would restart: " + why + ".", remedy);
     }
 
     private List<Finding> tryStart() throws IOException, ConfigException {
@@ -169,7 +160,8 @@ public final class NextStart {
             }
         } else if (source.isPresent()) {
             found.add(
-                    unknown("its configuration has come through a pipe", "Start it with a file."));
+                    Findings.restartUnknown(
+                            "its configuration has come through a pipe", "Start it with a file."));
         }
         checkDirectories(next);
         next.dirs().verify();
@@ -181,12 +173,12 @@ public final class NextStart {
         checkNames(next);
         if (!status.isServing()) {
             found.add(
-                    unknown(
+                    Findings.restartUnknown(
                             "it does not serve, and may be replacing its files",
                             "Make it serve first."));
         } else if (!storage.tryNextStart()) {
             found.add(
-                    unknown(
+                    Findings.restartUnknown(
                             "a snapshot or a log has changed or vanished",
                             "Wait until the server has read or replaced these files. Its log says"
                                     + " what it finds."));
@@ -199,7 +191,7 @@ public final class NextStart {
         processChange()
                 .ifPresent(what ->
                         found.add(
-                                unknown(
+                                Findings.restartUnknown(
                                         what + " since the start",
                                         "Take the change back. Or run zabra check zoo.cfg on its"
                                                 + " machine, and restart the server while you"
@@ -213,7 +205,7 @@ public final class NextStart {
         if (changedEnvironment().isEmpty() || place.contains("myid")) {
             throw refusal;
         }
-        return unknown(
+        return Findings.restartUnknown(
                 "its configuration is refused with the old JVM flags: " + place,
                 "Run zabra server --check zoo.cfg on its machine, which reads the new flags.");
     }
@@ -226,16 +218,14 @@ public final class NextStart {
         List<Finding> found = new ArrayList<>();
         if (!live.isEmpty()) {
             found.add(
-                    Finding.warning(
-                            DIFFERS,
+                    FindingKind.RESTART_DIFFERS.found(
                             "A reload or a restart would change " + String.join(", ", live) + ".",
                             "Take the change back. If you want the change, run zabra reload"
                                     + " zoo.cfg."));
         }
         if (!fixed.isEmpty()) {
             found.add(
-                    Finding.warning(
-                            DIFFERS,
+                    FindingKind.RESTART_DIFFERS.found(
                             "A restart would change " + String.join(", ", fixed) + ".",
                             "Take the change back. If you want the change, restart this server now,"
                                     + " and check that it serves before you restart another."));

@@ -20,8 +20,8 @@ import zabra.peer.connection.ClientConnection;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SuperUsers;
+import zabra.server.findings.Finding;
 import zabra.server.ports.HttpPorts;
-import zabra.server.reports.Finding;
 
 /** Finds the clients that stricter settings refuse, and disconnects them. Thread-safe. */
 public record ClientShutOut(

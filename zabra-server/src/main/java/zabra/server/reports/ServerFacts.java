@@ -2,9 +2,12 @@ package zabra.server.reports;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.json.JsonRecords;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 
 /**
  * What one server tells {@code zabra status} and the consoles about itself. It names no znode, no
@@ -98,7 +101,10 @@ public record ServerFacts(
     public record Setting(String key, String value) {}
 
     /** The backup has everything that is older than {@code ageMillis}. */
-    public record Backup(long ageMillis, boolean continuous) {}
+    public record Backup(long ageMillis, boolean continuous) {
+        /** A daily backup may be a little late. */
+        public static final long SINGLE_MILLIS_MAX = TimeUnit.HOURS.toMillis(25);
+    }
 
     /** A {@link Finding} as JSON. */
     public record OwnFinding(String severity, String id, String text, String remedy) {
@@ -108,7 +114,7 @@ public record ServerFacts(
         }
 
         public Finding finding() {
-            return new Finding(Finding.Severity.of(severity), id, "", text, remedy);
+            return new Finding(Finding.Severity.of(severity), id, "", List.of(), text, remedy);
         }
     }
 
@@ -126,7 +132,7 @@ public record ServerFacts(
         return evidence.logWaitMillis.isPresent();
     }
 
-    public boolean hasFound(String id) {
-        return findings.stream().anyMatch(one -> one.id.equals(id));
+    public boolean hasFound(FindingKind kind) {
+        return findings.stream().anyMatch(one -> one.id.equals(kind.id()));
     }
 }

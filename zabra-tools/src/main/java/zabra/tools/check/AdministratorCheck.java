@@ -9,26 +9,19 @@ import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.Paths;
 import zabra.server.checklist.RootAcl;
 import zabra.server.config.ServerConfig;
+import zabra.server.findings.FindingKind;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 
 /** Warns of what looks like the work of an administrator, but may be that of any client. */
 final class AdministratorCheck {
-    private static final String ADVICE =
-            "If no administrator has set them, delete that znode before the migration, or use zabra"
-                    + " limit remove after it.";
-
-    private static final String RULES_ADVICE =
-            "If no administrator has set them, delete that znode before the migration, or run zabra"
-                    + " access off after it.";
-
     private AdministratorCheck() {}
 
     static void check(DataTree tree, Optional<ServerConfig> config, CheckReport report) {
         ZnodeView view = new ZnodeView();
         if (config.isPresent() && tree.find(Paths.ROOT, view)) {
             RootAcl.warning(config.get(), view.acl())
-                    .ifPresent(text -> report.warning("data-root-acl", text + ".", ""));
+                    .ifPresent(text -> report.add(FindingKind.DATA_ROOT_ACL.found(text + ".")));
         }
         if (!tree.find(LimitText.PATH, view) || view.dataLength() <= 0) {
             return;
@@ -37,25 +30,23 @@ final class AdministratorCheck {
         limits.update(tree, 0);
         List<String> lines =
                 limits.current().limits().stream().map(one -> LimitText.line(one.rule())).toList();
-        report.warning(
-                "data-limits",
-                "Zabra reads limits from "
-                        + LimitText.PATH
-                        + ", which any client of ZooKeeper can write. It applies: "
-                        + (lines.isEmpty() ? "none" : String.join("; ", lines))
-                        + ".",
-                ADVICE);
+        report.add(
+                FindingKind.DATA_LIMITS.found(
+                        "Zabra reads limits from "
+                                + LimitText.PATH
+                                + ", which any client of ZooKeeper can write. It applies: "
+                                + (lines.isEmpty() ? "none" : String.join("; ", lines))
+                                + "."));
     }
 
     /** A running ZooKeeper has the znode. */
     static void foundLimits(CheckReport report) {
-        report.warning(
-                "ensemble-limits",
-                "There is a znode "
-                        + LimitText.PATH
-                        + ", which any client of ZooKeeper can write. Zabra applies the limits in"
-                        + " it.",
-                ADVICE);
+        report.add(
+                FindingKind.ENSEMBLE_LIMITS.found(
+                        "There is a znode "
+                                + LimitText.PATH
+                                + ", which any client of ZooKeeper can write. Zabra applies the"
+                                + " limits in it."));
     }
 
     /**
@@ -64,27 +55,25 @@ final class AdministratorCheck {
     static void checkRules(DataTree tree, boolean inForce, CheckReport report) {
         TreeRules rules = TreeRules.of(tree);
         if (rules.enforces() && inForce) {
-            report.ok("data-access", "Access rules: " + rules.describe() + ".");
+            report.add(FindingKind.DATA_ACCESS.fine("Access rules: " + rules.describe() + "."));
         } else if (rules.enforces()) {
-            report.warning(
-                    "data-access",
-                    "Zabra will enforce the access rules in "
-                            + StoredAccess.PATH
-                            + ", which any client of ZooKeeper can write: "
-                            + rules.describe()
-                            + ".",
-                    RULES_ADVICE);
+            report.add(
+                    FindingKind.DATA_ACCESS.found(
+                            "Zabra will enforce the access rules in "
+                                    + StoredAccess.PATH
+                                    + ", which any client of ZooKeeper can write: "
+                                    + rules.describe()
+                                    + "."));
         }
     }
 
     /** A running ZooKeeper has the znode. */
     static void foundRules(CheckReport report) {
-        report.warning(
-                "ensemble-access",
-                "There is a znode "
-                        + StoredAccess.PATH
-                        + ", which any client of ZooKeeper can write. Zabra will enforce the access"
-                        + " rules in it, and may refuse your clients.",
-                RULES_ADVICE);
+        report.add(
+                FindingKind.ENSEMBLE_ACCESS.found(
+                        "There is a znode "
+                                + StoredAccess.PATH
+                                + ", which any client of ZooKeeper can write. Zabra will enforce"
+                                + " the access rules in it, and may refuse your clients."));
     }
 }

@@ -13,6 +13,7 @@ import zabra.server.capacity.Usage;
 import zabra.server.config.DataDirs;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.findings.FindingKind;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.PrepareOptions;
 
@@ -34,12 +35,12 @@ final class CapacityCheck {
         all.sort(Comparator.comparing(Usage::kind).thenComparingDouble(usage -> -usage.share()));
         Set<CapacityKind> seen = EnumSet.noneOf(CapacityKind.class);
         for (Usage usage : all) {
-            String id = usage.kind().findingId();
+            FindingKind kind = usage.kind().finding();
             boolean first = seen.add(usage.kind());
             if (usage.isWarning()) {
-                report.warning(id, usage.message(), usage.kind().advice());
+                report.add(kind.found(usage.message()));
             } else if (first) {
-                report.ok(id, usage.message());
+                report.add(kind.fine(usage.message()));
             }
         }
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.json.JsonObject;
-import zabra.server.checklist.FailoverFindings;
-import zabra.server.reports.Finding;
-import zabra.server.reports.Finding.Severity;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 
 /** Collects findings in order, and prints them as text or JSON. Not thread-safe. */
 public final class CheckReport {
@@ -38,32 +38,9 @@ public final class CheckReport {
         return new CheckReport(all, what.toString(), accepted);
     }
 
-    void ok(String id, String text) {
-        add(Severity.OK, id, text, "");
-    }
-
-    void warning(String id, String text, String remedy) {
-        add(Severity.WARNING, id, text, remedy);
-    }
-
-    void unknown(String id, String text, String remedy) {
-        add(accepted.contains(id) ? Severity.WARNING : Severity.UNKNOWN, id, text, remedy);
-    }
-
-    void blocker(String id, String text, String remedy) {
-        add(Severity.BLOCKER, id, text, remedy);
-    }
-
-    void add(Severity severity, String id, String text, String remedy) {
-        all.add(new Finding(severity, id, subject, text, remedy));
-    }
-
     void add(Finding finding) {
-        if (finding.severity() == Severity.UNKNOWN) {
-            unknown(finding.id(), finding.text(), finding.remedy());
-        } else {
-            add(finding.severity(), finding.id(), finding.text(), finding.remedy());
-        }
+        boolean checked = finding.severity() == Severity.UNKNOWN && accepted.contains(finding.id());
+        all.add((checked ? finding.as(Severity.WARNING) : finding).about(subject));
     }
 
     /** Adds a finding that is worse for a migration than on other days. */
@@ -77,18 +54,19 @@ public final class CheckReport {
             add(finding);
         } else {
             blocker(
-                    finding.id(),
-                    finding.text(),
-                    finding.remedy()
-                            + " If the cure needs a restart, add --accept="
-                            + finding.id());
+                    finding.saying(
+                            finding.text(),
+                            finding.remedy()
+                                    + " If the cure needs a restart, add --accept="
+                                    + finding.id()));
         }
     }
 
     /** Whether the only obstacle is a probe that still runs. */
     boolean awaitsProbes() {
         return ids(Severity.BLOCKER).isEmpty()
-                && ids(Severity.UNKNOWN).equals(List.of(FailoverFindings.UNKNOWN));
+                && ids(Severity.UNKNOWN)
+                        .equals(List.of(FindingKind.ENSEMBLE_FAILOVER_UNKNOWN.id()));
     }
 
     void addAll(CheckReport others) {
@@ -141,7 +119,7 @@ public final class CheckReport {
 
     private static JsonObject json(Finding finding) {
         return new JsonObject()
-                .put("severity", id(finding.severity()))
+                .put("severity", finding.severity().wordOfCheck())
                 .put("id", finding.id())
                 .put("about", finding.about())
                 .put("text", finding.text())
@@ -154,15 +132,6 @@ public final class CheckReport {
             case WARNING -> "warning";
             case UNKNOWN -> "UNKNOWN";
             case BLOCKER -> "BLOCKING";
-        };
-    }
-
-    private static String id(Severity severity) {
-        return switch (severity) {
-            case OK -> "fine";
-            case WARNING -> "know";
-            case UNKNOWN -> "unknown";
-            case BLOCKER -> "in-the-way";
         };
     }
 }

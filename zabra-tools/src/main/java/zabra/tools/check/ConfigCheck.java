@@ -16,6 +16,7 @@ import zabra.server.config.ConfigRisk;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.findings.FindingKind;
 
 /** Checks whether a server would start with a {@code zoo.cfg}. */
 final class ConfigCheck {
@@ -44,27 +45,24 @@ final class ConfigCheck {
         List<String> refused = List.of();
         try {
             loaded = reader.read(file, overrides);
-            report.ok("config-good", ConfigSummary.sentence(loaded.config()));
+            report.add(FindingKind.CONFIG_GOOD.fine(ConfigSummary.sentence(loaded.config())));
         } catch (ConfigException e) {
             refused = e.mistakes();
-            refused.forEach(mistake ->
-                    report.blocker(
-                            "config-refused",
-                            inside(mistake),
-                            "Correct it: Zabra does not start with it."));
+            refused.forEach(
+                    mistake -> report.add(FindingKind.CONFIG_REFUSED.found(inside(mistake))));
             if (!e.advice().isEmpty()) {
-                report.warning(
-                        "config-strict",
-                        "Some of these lines have unknown keys, which Zabra can ignore.",
-                        e.advice() + ".");
+                report.add(
+                        FindingKind.CONFIG_STRICT.found(
+                                "Some of these lines have unknown keys, which Zabra can ignore.",
+                                e.advice() + "."));
             }
             try {
                 loaded = reader.read(file, with(TOLERANT));
             } catch (ConfigException again) {
-                report.unknown(
-                        "config-unread",
-                        "Its directories and servers were not looked at, because of its mistakes.",
-                        "Check again when it is corrected.");
+                report.add(
+                        FindingKind.CONFIG_UNREAD.found(
+                                "Its directories and servers were not looked at, because of its"
+                                        + " mistakes."));
                 return Optional.empty();
             }
         }
@@ -73,7 +71,7 @@ final class ConfigCheck {
             if (risk != null) {
                 reportRisk(risk, inside(warning), report);
             } else if (!refused.contains(warning)) {
-                report.warning("config-note", inside(warning), "");
+                report.add(FindingKind.CONFIG_NOTE.found(inside(warning)));
             }
         }
         certificates(loaded.config());
@@ -104,72 +102,34 @@ final class ConfigCheck {
                 String which = "The certificate " + Certificates.describe(certificate);
                 Instant end = certificate.getNotAfter().toInstant();
                 if (end.isBefore(now)) {
-                    report.blocker("certificate-expired", which + ", has expired.", "Renew it.");
+                    report.add(FindingKind.CERTIFICATE_EXPIRED.found(which + ", has expired."));
                 } else if (certificate.getNotBefore().toInstant().isAfter(now)) {
-                    report.blocker(
-                            "certificate-early", which + ", is not valid yet.", "Check the clock.");
+                    report.add(FindingKind.CERTIFICATE_EARLY.found(which + ", is not valid yet."));
                 } else if (end.isBefore(now.plus(SOON))) {
-                    report.warning("certificate-expires", which + ", expires soon.", "Renew it.");
+                    report.add(FindingKind.CERTIFICATE_EXPIRES.found(which + ", expires soon."));
                 } else {
-                    report.ok("certificate-good", which + ", can be read.");
+                    report.add(FindingKind.CERTIFICATE_GOOD.fine(which + ", can be read."));
                 }
             }
             for (String fault : ConfigSummary.faults(config)) {
-                report.blocker(
-                        "certificate-refused",
-                        fault,
-                        "Without another certificate the other servers refuse this one.");
+                report.add(FindingKind.CERTIFICATE_REFUSED.found(fault));
             }
         } catch (TlsException e) {
-            report.blocker("certificate-unreadable", e.getMessage(), "");
+            report.add(FindingKind.CERTIFICATE_UNREADABLE.found(e.getMessage()));
         }
     }
 
     static void reportRisk(ConfigRisk risk, String text, CheckReport report) {
         switch (risk) {
-            case AUTH_PROVIDER ->
-                    report.unknown(
-                            "config-auth-provider",
-                            text,
-                            "Clients that use this provider cannot log in. Move them to another"
-                                    + " scheme, then remove the line.");
-            case OBSERVER_MASTERS ->
-                    report.unknown(
-                            "config-observer-masters",
-                            text,
-                            "A ZooKeeper observer with this key cannot join Zabra voters. Remove it"
-                                    + " from all servers, the observers first.");
-            case ORACLE ->
-                    report.unknown(
-                            "config-oracle",
-                            text,
-                            "Two voters stop serving when one of them fails. Add a third voter,"
-                                    + " then remove the line.");
-            case TLS_SUPPLIER ->
-                    report.unknown(
-                            "config-tls-supplier",
-                            text,
-                            "Make sure that the stores have the certificates that this class"
-                                    + " supplied, then remove the line.");
-            case AUDIT_CLASS ->
-                    report.unknown(
-                            "config-audit-class",
-                            text,
-                            "This class gets no records. Send the audit log to its destination with"
-                                    + " an appender in logback.xml, then remove the line.");
-            case KINIT ->
-                    report.unknown(
-                            "config-kinit",
-                            text,
-                            "Make sure that the JAAS file names a keytab, or that another program"
-                                    + " renews the ticket cache. Then remove the line.");
+            case AUTH_PROVIDER -> report.add(FindingKind.CONFIG_AUTH_PROVIDER.found(text));
+            case OBSERVER_MASTERS -> report.add(FindingKind.CONFIG_OBSERVER_MASTERS.found(text));
+            case ORACLE -> report.add(FindingKind.CONFIG_ORACLE.found(text));
+            case TLS_SUPPLIER -> report.add(FindingKind.CONFIG_TLS_SUPPLIER.found(text));
+            case AUDIT_CLASS -> report.add(FindingKind.CONFIG_AUDIT_CLASS.found(text));
+            case KINIT -> report.add(FindingKind.CONFIG_KINIT.found(text));
             case MISSPELT_PROTECTION ->
-                    report.unknown(
-                            "config-misspelt-protection",
-                            text,
-                            "The server starts without this protection. Correct the setting, or"
-                                    + " remove it.");
-            case NO_MEMBERS -> report.unknown("config-no-members", text, "");
+                    report.add(FindingKind.CONFIG_MISSPELT_PROTECTION.found(text));
+            case NO_MEMBERS -> report.add(FindingKind.CONFIG_NO_MEMBERS.found(text));
         }
     }
 
@@ -196,22 +156,21 @@ final class ConfigCheck {
 
     private void changedDefault(LoadedConfig loaded, String key, String difference, String change) {
         if (loaded.applied().stream().noneMatch(setting -> setting.key().equals(key))) {
-            report.warning(
-                    "config-default",
-                    key + " is not set. " + difference,
-                    "You can migrate without a change. " + change);
+            report.add(
+                    FindingKind.CONFIG_DEFAULT.found(
+                            key + " is not set. " + difference,
+                            "You can migrate without a change. " + change));
         }
     }
 
     private void environmentFiles() {
         for (String name : List.of("environment", "zookeeper-env.sh", "java.env")) {
             if (Files.isRegularFile(file.resolveSibling(name))) {
-                report.warning(
-                        "config-environment",
-                        "zkServer.sh and the service read "
-                                + file.resolveSibling(name)
-                                + ". The command zabra server does not.",
-                        "Start the server with Zabra's zkServer.sh, or as a service.");
+                report.add(
+                        FindingKind.CONFIG_ENVIRONMENT.found(
+                                "zkServer.sh and the service read "
+                                        + file.resolveSibling(name)
+                                        + ". The command zabra server does not."));
             }
         }
     }

@@ -24,6 +24,8 @@ import zabra.server.config.ServerConfig;
 import zabra.server.data.MissingLog;
 import zabra.server.data.OwnerProcess;
 import zabra.server.data.ServerStorage;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 import zabra.storage.DirectoryLock;
 import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
@@ -118,15 +120,15 @@ final class DirectoryCheck {
                 Optional<StorageException> lost =
                         config.isPresent() ? MissingLog.find(dirs) : Optional.empty();
                 if (lost.isPresent()) {
-                    report.blocker(id(lost.get().kind()), lost.get().getMessage() + ".", "");
+                    report.add(kind(lost.get()).found(lost.get().getMessage() + ".", ""));
                 } else if (Files.isDirectory(dirs.snapshotFiles())
                         && Files.notExists(dirs.logFiles())) {
-                    report.blocker(
-                            "data-missing",
-                            "The directory of the transaction log does not exist: "
-                                    + dirs.logFiles()
-                                    + ".",
-                            "Correct dataLogDir, or mount its volume.");
+                    report.add(
+                            FindingKind.DATA_MISSING.found(
+                                    "The directory of the transaction log does not exist: "
+                                            + dirs.logFiles()
+                                            + ".",
+                                    "Correct dataLogDir, or mount its volume."));
                 } else if (Files.isDirectory(dirs.snapshotFiles())) {
                     evaluate(open(occupant.isPresent() || attempt > 1));
                 } else {
@@ -140,18 +142,17 @@ final class DirectoryCheck {
                 }
             } catch (NoSuchFileException e) {
                 if (!triesAgain(attempt)) {
-                    report.blocker("data-missing", e.getMessage() + ".", "");
+                    report.add(FindingKind.DATA_MISSING.found(e.getMessage() + ".", ""));
                     return;
                 }
             } catch (IOException e) {
-                report.blocker(
-                        "data-unreadable",
-                        e.getMessage()
-                                + (e instanceof AccessDeniedException denied
-                                                && denied.getReason() == null
-                                        ? ": permission denied."
-                                        : "."),
-                        "Run this command as the user that is to run the server.");
+                report.add(
+                        FindingKind.DATA_UNREADABLE.found(
+                                e.getMessage()
+                                        + (e instanceof AccessDeniedException denied
+                                                        && denied.getReason() == null
+                                                ? ": permission denied."
+                                                : ".")));
                 return;
             }
         }
@@ -173,24 +174,26 @@ final class DirectoryCheck {
 
     private void reportOccupant() {
         occupant.ifPresent(server ->
-                report.warning(
-                        "data-in-use",
-                        server + " uses this directory now.",
-                        server.isZooKeeper()
-                                ? "Stop ZooKeeper before Zabra starts here."
-                                : "That is expected while this server runs. No second server may"
-                                        + " start here."));
+                report.add(
+                        FindingKind.DATA_IN_USE.found(
+                                server + " uses this directory now.",
+                                server.isZooKeeper()
+                                        ? "Stop ZooKeeper before Zabra starts here."
+                                        : "That is expected while this server runs. No second"
+                                                + " server may start here.")));
     }
 
     private void reportRefused(StorageException failure) {
         if (failure.kind() == StorageException.Kind.DAMAGED && isRepairable(failure)) {
-            report.blocker(
-                    id(failure.kind()),
-                    failure.problem() + ".",
-                    "Check the disk. Zabra starts, but it does not vote or serve until it has"
-                            + " copied the data of a leader. Keep the other servers running.");
+            report.add(
+                    kind(failure)
+                            .found(
+                                    failure.problem() + ".",
+                                    "Check the disk. Zabra starts, but it does not vote or serve"
+                                            + " until it has copied the data of a leader. Keep the"
+                                            + " other servers running."));
         } else {
-            report.blocker(id(failure.kind()), failure.getMessage() + ".", "");
+            report.add(kind(failure).found(failure.getMessage() + ".", ""));
         }
     }
 
@@ -204,11 +207,11 @@ final class DirectoryCheck {
         }
     }
 
-    private static String id(StorageException.Kind kind) {
-        return switch (kind) {
-            case DAMAGED -> "data-damaged";
-            case MISPLACED -> "data-misplaced";
-            case MISSING, WITHOUT_LOG, WITHOUT_SNAPSHOTS -> "data-missing";
+    private static FindingKind kind(StorageException failure) {
+        return switch (failure.kind()) {
+            case DAMAGED -> FindingKind.DATA_DAMAGED;
+            case MISPLACED -> FindingKind.DATA_MISPLACED;
+            case MISSING, WITHOUT_LOG, WITHOUT_SNAPSHOTS -> FindingKind.DATA_MISSING;
         };
     }
 
@@ -221,12 +224,12 @@ final class DirectoryCheck {
     }
 
     private void reportNoData() {
-        report.blocker(
-                "data-missing",
-                "There is no data, and db.autocreate is false.",
-                "Restore the data, or create an empty file named initialize in "
-                        + dirs.log()
-                        + ".");
+        report.add(
+                FindingKind.DATA_MISSING.found(
+                        "There is no data, and db.autocreate is false.",
+                        "Restore the data, or create an empty file named initialize in "
+                                + dirs.log()
+                                + "."));
     }
 
     /** A server opens these files for writing. */
@@ -236,10 +239,9 @@ final class DirectoryCheck {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "log.*")) {
                 for (Path file : files) {
                     if (!Files.isWritable(file) && Files.exists(file)) {
-                        report.blocker(
-                                "data-unwritable",
-                                "This user cannot write " + file + ".",
-                                "Give all files in the directory to the server's user.");
+                        report.add(
+                                FindingKind.DATA_UNWRITABLE.found(
+                                        "This user cannot write " + file + "."));
                         break;
                     }
                 }
@@ -249,26 +251,26 @@ final class DirectoryCheck {
 
     private void missing() throws IOException {
         if (DataLocation.holds(dirs.logFiles(), "log.")) {
-            report.blocker(
-                    "data-missing",
-                    dirs.logFiles()
-                            + " has transaction logs, but "
-                            + dirs.snapshotFiles()
-                            + " is missing.",
-                    "Correct dataDir, or mount its disk.");
+            report.add(
+                    FindingKind.DATA_MISSING.found(
+                            dirs.logFiles()
+                                    + " has transaction logs, but "
+                                    + dirs.snapshotFiles()
+                                    + " is missing."));
         } else if (needsData()) {
             reportNoData();
         } else if (config.isPresent() && dirs.autocreate()) {
-            report.ok(
-                    "data-new",
-                    config.get().ensemble().isPresent()
-                            ? "There is no data yet: this server copies it from the leader."
-                            : "There is no data yet: the server begins with an empty database.");
+            report.add(
+                    FindingKind.DATA_NEW.fine(
+                            config.get().ensemble().isPresent()
+                                    ? "There is no data yet: this server copies it from the leader."
+                                    : "There is no data yet: the server begins with an empty"
+                                            + " database."));
         } else {
-            report.blocker(
-                    "data-missing",
-                    "This is no data directory: there is no " + dirs.snapshotFiles() + ".",
-                    "Give the directory that dataDir names in the server's zoo.cfg.");
+            report.add(
+                    FindingKind.DATA_MISSING.found(
+                            "This is no data directory: there is no " + dirs.snapshotFiles() + ".",
+                            "Give the directory that dataDir names in the server's zoo.cfg."));
         }
     }
 
@@ -302,48 +304,47 @@ final class DirectoryCheck {
             return;
         }
         permissions();
-        report.ok(
-                "data-good",
-                "Zabra opens it: "
-                        + trial.tree.znodeCount()
-                        + " znodes and "
-                        + trial.tree.sessions().size()
-                        + " sessions, up to transaction "
-                        + Zxid.toString(Math.max(0, recovered.lastZxid()))
-                        + ".");
-        LogFindings.afterLoss(dirs)
-                .ifPresent(lost -> report.warning(lost.id(), lost.text(), lost.remedy()));
+        report.add(
+                FindingKind.DATA_GOOD.fine(
+                        "Zabra opens it: "
+                                + trial.tree.znodeCount()
+                                + " znodes and "
+                                + trial.tree.sessions().size()
+                                + " sessions, up to transaction "
+                                + Zxid.toString(Math.max(0, recovered.lastZxid()))
+                                + "."));
+        LogFindings.afterLoss(dirs).ifPresent(report::add);
         for (String message : trial.damaged) {
-            report.warning(
-                    "data-snapshot-damaged",
-                    message + ".",
-                    occupant.isPresent()
-                            ? "The server may be writing this snapshot just now: check again in a"
-                                    + " minute."
-                            : "");
+            report.add(
+                    FindingKind.DATA_SNAPSHOT_DAMAGED.found(
+                            message + ".",
+                            occupant.isPresent()
+                                    ? "The server may be writing this snapshot just now: check"
+                                            + " again in a minute."
+                                    : ""));
         }
         if (occupant.isEmpty()) {
-            trial.removed.forEach(message -> report.warning("data-log-cut", message + ".", ""));
+            trial.removed.forEach(
+                    message -> report.add(FindingKind.DATA_LOG_CUT.found(message + ".")));
         }
         for (String message : trial.wrongDigests) {
-            report.warning("data-digest", message, "");
+            report.add(FindingKind.DATA_DIGEST.found(message));
         }
         if (recovered.txnCount() == 0
                 && recovered.snapshotZxid() > 0
                 && config.isEmpty()
                 && !DataLocation.holds(dirs.logFiles(), "log.")) {
-            report.warning(
-                    "data-without-log",
-                    "There is no transaction log in " + dirs.logFiles() + ".",
-                    "Where the server has a dataLogDir, name it with --log.");
+            report.add(
+                    FindingKind.DATA_WITHOUT_LOG.found(
+                            "There is no transaction log in " + dirs.logFiles() + "."));
         }
         if (trial.lastMillis > System.currentTimeMillis() + CLOCK_MILLIS) {
-            report.warning(
-                    "data-clock",
-                    "The last transaction is from the future ("
-                            + Instant.ofEpochMilli(trial.lastMillis)
-                            + "): the clock of this machine, or of the last leader, is wrong.",
-                    "Synchronize the clocks of all servers.");
+            report.add(
+                    FindingKind.DATA_CLOCK.found(
+                            "The last transaction is from the future ("
+                                    + Instant.ofEpochMilli(trial.lastMillis)
+                                    + "): the clock of this machine, or of the last leader, is"
+                                    + " wrong."));
         }
         space(trial.tree.snapshotBytes());
         needs(trial.tree);
@@ -362,16 +363,15 @@ final class DirectoryCheck {
         for (Path directory : new LinkedHashSet<>(List.of(dirs.snapshotFiles(), dirs.logFiles()))) {
             long free = Files.getFileStore(directory).getUsableSpace();
             if (free < needed) {
-                report.blocker(
-                        "data-space",
-                        "Only "
-                                + (free >> 20)
-                                + " MB are free in "
-                                + directory
-                                + "; a new snapshot and a new log take up to "
-                                + (needed >> 20)
-                                + " MB.",
-                        "Make room: a server whose disk is full ends.");
+                report.add(
+                        FindingKind.DATA_SPACE.found(
+                                "Only "
+                                        + (free >> 20)
+                                        + " MB are free in "
+                                        + directory
+                                        + "; a new snapshot and a new log take up to "
+                                        + (needed >> 20)
+                                        + " MB."));
             }
         }
     }
@@ -385,11 +385,11 @@ final class DirectoryCheck {
                         + (bytesMax >> 20)
                         + " MiB for them.";
         Usage usage = TreeCapacity.memory(bytes, bytesMax);
-        String advice = usage.kind().advice();
+
         if (bytes >= bytesMax) {
-            report.blocker("data-memory", size + " The server would refuse creates.", advice);
+            report.add(FindingKind.DATA_MEMORY.found(size + " The server would refuse creates."));
         } else if (usage.isWarning()) {
-            report.warning("data-memory", size, advice);
+            report.add(FindingKind.DATA_MEMORY.found(size).as(Severity.WARNING));
         }
     }
 

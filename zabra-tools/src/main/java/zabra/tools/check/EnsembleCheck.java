@@ -9,11 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
-import zabra.server.checklist.Findings;
-import zabra.server.checklist.Tolerance;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
+import zabra.server.verdict.Findings;
+import zabra.server.verdict.Tolerance;
 import zabra.tools.connect.FoundMembers;
 import zabra.tools.connect.ServerProbe;
 
@@ -144,44 +146,40 @@ final class EnsembleCheck {
             own.blocker(Findings.notServing(probe.status()));
             return;
         }
-        own.ok(
-                "server-good",
-                probe.product()
-                        + (probe.mode().isEmpty() ? "" : ", " + probe.mode())
-                        + probe.sid().stream()
-                                .mapToObj(sid -> ", myid " + sid)
-                                .collect(Collectors.joining())
-                        + ".");
+        own.add(
+                FindingKind.SERVER_GOOD.fine(
+                        probe.product()
+                                + (probe.mode().isEmpty() ? "" : ", " + probe.mode())
+                                + probe.sid().stream()
+                                        .mapToObj(sid -> ", myid " + sid)
+                                        .collect(Collectors.joining())
+                                + "."));
         if (!probe.loginError().isEmpty()) {
-            own.warning(
-                    "server-login",
-                    "The login failed, so its clock and its znodes were not checked: "
-                            + probe.loginError()
-                            + ".",
-                    "Give a valid login with --client-configuration or --auth-file.");
+            own.add(
+                    FindingKind.SERVER_LOGIN.found(
+                            "The login failed, so its clock and its znodes were not checked: "
+                                    + probe.loginError()
+                                    + "."));
         }
         if (!probe.refused().isEmpty()) {
-            own.warning(
-                    "server-words",
-                    "The server does not allow the words "
-                            + String.join(", ", probe.refused())
-                            + ". The check sees digest mismatches only with mntr, and wrong clocks"
-                            + " only with cons.",
-                    "You need not restart the server for this. Add the words to"
-                            + " 4lw.commands.whitelist for its next start.");
+            own.add(
+                    FindingKind.SERVER_WORDS.found(
+                            "The server does not allow the words "
+                                    + String.join(", ", probe.refused())
+                                    + ". The check sees digest mismatches only with mntr, and wrong"
+                                    + " clocks only with cons."));
         }
         if (probe.number("digest_mismatches_count").orElse(0) > 0) {
             own.add(Findings.digestMismatches(probe.number("digest_mismatches_count").getAsLong()));
         }
         long ahead = probe.clockAheadMillis().orElse(0);
         if (Math.abs(ahead) > CLOCK_MILLIS) {
-            own.warning(
-                    "server-clock",
-                    "Its clock is "
-                            + Math.abs(ahead) / 1000
-                            + (ahead > 0 ? " s ahead of" : " s behind")
-                            + " that of this machine.",
-                    "Synchronize the clocks: times of znodes jump when the leader" + " changes.");
+            own.add(
+                    FindingKind.SERVER_CLOCK.found(
+                            "Its clock is "
+                                    + Math.abs(ahead) / 1000
+                                    + (ahead > 0 ? " s ahead of" : " s behind")
+                                    + " that of this machine."));
         }
     }
 
@@ -190,18 +188,23 @@ final class EnsembleCheck {
                 configured.isEmpty() && servers.stream().allMatch(one -> one.target().isOwn());
         String text = "No server says that it serves clients.";
         if (isStopped()) {
-            report.warning(
-                    "ensemble-down",
-                    "All servers are stopped.",
-                    "If they should run, find out why they do not.");
+            report.add(
+                    FindingKind.ENSEMBLE_DOWN
+                            .found(
+                                    "All servers are stopped.",
+                                    "If they should run, find out why they do not.")
+                            .as(Severity.WARNING));
         } else if (configured.isPresent() || running) {
-            report.unknown(
-                    "ensemble-down",
-                    text,
-                    "If you have stopped them all, use --offline. If they need another certificate,"
-                            + " use --tls or CLIENT_JVMFLAGS.");
+            report.add(
+                    FindingKind.ENSEMBLE_DOWN
+                            .found(
+                                    text,
+                                    "If you have stopped them all, use --offline. If they need"
+                                            + " another certificate, use --tls or CLIENT_JVMFLAGS.")
+                            .as(Severity.UNKNOWN));
         } else if (!standalone) {
-            report.blocker("ensemble-down", text, "Find out why before you replace any.");
+            report.add(
+                    FindingKind.ENSEMBLE_DOWN.found(text, "Find out why before you replace any."));
         }
     }
 
@@ -220,32 +223,29 @@ final class EnsembleCheck {
             String mode = server.mode();
             OptionalLong said = server.sid();
             if (mode.isEmpty()) {
-                own.unknown("server-role", "It does not tell its role.", "Allow the word srvr.");
+                own.add(FindingKind.SERVER_ROLE.found("It does not tell its role."));
             } else if (!server.status().serves()) {
                 own.blocker(Findings.outside(mode));
             } else if (said.isPresent()
                     && (server.sighting(server.target()).isOtherServer()
                             || !seen.add(server.id().getAsLong()))) {
-                own.unknown(
-                        "server-identity",
-                        "Server "
-                                + said.getAsLong()
-                                + " answers here, so the check has not reached one of the other"
-                                + " servers.",
-                        "If the servers have different client ports, end each server.N line of"
-                                + " zoo.cfg with ;PORT. Or name each server once: zabra check"
-                                + " HOST:PORT,HOST:PORT,…");
+                own.add(
+                        FindingKind.SERVER_IDENTITY.found(
+                                "Server "
+                                        + said.getAsLong()
+                                        + " answers here, so the check has not reached one of the"
+                                        + " other servers."));
             }
         }
     }
 
     private void reportStandalone(ServerProbe server) {
         about(server)
-                .warning(
-                        "server-alone",
-                        "It stands alone: while it is replaced its clients wait. Their sessions go"
-                                + " on when it is back within their timeouts.",
-                        "");
+                .add(
+                        FindingKind.SERVER_ALONE.found(
+                                "It stands alone: while it is replaced its clients wait. Their"
+                                        + " sessions go on when it is back within their timeouts.",
+                                ""));
     }
 
     /** Checks that the servers agree on the members, and keep a quorum when one stops. */
@@ -260,29 +260,30 @@ final class EnsembleCheck {
             }
         }
         if (members.members().size() > servers.size()) {
-            report.blocker(
-                    "ensemble-unasked",
-                    "It has "
-                            + members.members().size()
-                            + " servers, and only "
-                            + servers.size()
-                            + " were looked at.",
-                    "Name all of them: HOST:PORT,HOST:PORT,…");
+            report.add(
+                    FindingKind.ENSEMBLE_UNASKED.found(
+                            "It has "
+                                    + members.members().size()
+                                    + " servers, and only "
+                                    + servers.size()
+                                    + " were looked at."));
             return;
         }
         EnsembleStatus status = new EnsembleStatus(members, statuses(serving), -1, 0);
         List<String> needed = status.needed().stream().map(EnsembleCheck::name).toList();
         fragile = !needed.isEmpty();
         if (fragile && serving.size() < servers.size()) {
-            report.blocker(
-                    "ensemble-fragile",
-                    (reachesAllThatServe
-                                    ? "The ensemble serves nobody"
-                                    : "Clients may reach too few servers")
-                            + " if you now stop one of these servers: "
-                            + String.join(", ", needed)
-                            + ".",
-                    "First bring back each server that does not serve.");
+            report.add(
+                    FindingKind.ENSEMBLE_FRAGILE
+                            .found(
+                                    (reachesAllThatServe
+                                                    ? "The ensemble serves nobody"
+                                                    : "Clients may reach too few servers")
+                                            + " if you now stop one of these servers: "
+                                            + String.join(", ", needed)
+                                            + ".",
+                                    "First bring back each server that does not serve.")
+                            .as(Severity.BLOCKER));
         }
     }
 
@@ -307,11 +308,10 @@ final class EnsembleCheck {
             return Optional.empty();
         }
         if (leaders.isEmpty()) {
-            report.unknown(
-                    "ensemble-no-leader",
-                    "No server says that it leads, so it is unknown whether the others have caught"
-                            + " up.",
-                    "Check again when the leader answers.");
+            report.add(
+                    FindingKind.ENSEMBLE_NO_LEADER.found(
+                            "No server says that it leads, so it is unknown whether the others have"
+                                    + " caught up."));
         }
         return leaders.stream().findFirst();
     }
@@ -321,10 +321,7 @@ final class EnsembleCheck {
         OptionalLong reached = leader.zxid();
         if (reached.isEmpty()) {
             about(leader)
-                    .unknown(
-                            "server-zxid",
-                            "It does not tell its last transaction.",
-                            "Check again.");
+                    .add(FindingKind.SERVER_ZXID.found("It does not tell its last transaction."));
             return;
         }
         long deadline = System.nanoTime() + CATCH_UP_NANOS;
@@ -361,10 +358,9 @@ final class EnsembleCheck {
                                 + leader.number("synced_non_voting_followers").orElse(0)
                                 + leader.number("synced_observers").orElse(0)
                         < followers.getAsLong()) {
-            report.blocker(
-                    "ensemble-syncing",
-                    "A server is still getting its data from the leader.",
-                    "Wait until zk_synced_followers of the leader's mntr counts it.");
+            report.add(
+                    FindingKind.ENSEMBLE_SYNCING.found(
+                            "A server is still getting its data from the leader."));
         }
     }
 
@@ -374,12 +370,10 @@ final class EnsembleCheck {
         for (ServerProbe server : serving) {
             if (server.version().startsWith("3.4.")) {
                 about(server)
-                        .blocker(
-                                "server-version",
-                                "An ensemble of ZooKeeper 3.4 cannot be replaced one server at a"
-                                        + " time.",
-                                "Stop all servers and start Zabra on their directories, or update"
-                                        + " to ZooKeeper 3.5 first.");
+                        .add(
+                                FindingKind.SERVER_VERSION.found(
+                                        "An ensemble of ZooKeeper 3.4 cannot be replaced one server"
+                                                + " at a time."));
             }
         }
         if (products.stream().filter(one -> !one.equals("Zabra")).count() > 1) {
@@ -400,18 +394,19 @@ final class EnsembleCheck {
                         .map(one -> name(one).replaceFirst("^S", "s"))
                         .collect(Collectors.joining(", "));
         boolean migrated = servingServers().stream().allMatch(ServerProbe::isZabra);
-        whole.ok(
-                "ensemble-plan",
-                (fragile
-                                ? (migrated ? "Restart" : "Replace") + " the servers in this order"
-                                : "Each server can be "
-                                        + (migrated ? "restarted" : "replaced")
-                                        + " while clients go on")
-                        + ": first "
-                        + others
-                        + ", and last "
-                        + name(leader).replaceFirst("^S", "s")
-                        + ", which leads now.");
+        whole.add(
+                FindingKind.ENSEMBLE_PLAN.fine(
+                        (fragile
+                                        ? (migrated ? "Restart" : "Replace")
+                                                + " the servers in this order"
+                                        : "Each server can be "
+                                                + (migrated ? "restarted" : "replaced")
+                                                + " while clients go on")
+                                + ": first "
+                                + others
+                                + ", and last "
+                                + name(leader).replaceFirst("^S", "s")
+                                + ", which leads now."));
     }
 
     /** Adds how far a migration has come. Call it after all other checks. */

@@ -13,6 +13,7 @@ import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.findings.FindingKind;
 
 /** Reports settings that a running ZooKeeper has only on its command line. */
 record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckReport report) {
@@ -31,13 +32,12 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
         try {
             theirs = ConfigReader.of(System.getenv(), flags).read(file, overrides);
         } catch (ConfigException e) {
-            report.unknown(
-                    "config-flags-unread",
-                    "Zabra cannot use the flags of "
-                            + zooKeeper
-                            + ": "
-                            + String.join("; ", e.mistakes()),
-                    "Compare them with SERVER_JVMFLAGS yourself.");
+            report.add(
+                    FindingKind.CONFIG_FLAGS_UNREAD.found(
+                            "Zabra cannot use the flags of "
+                                    + zooKeeper
+                                    + ": "
+                                    + String.join("; ", e.mistakes())));
             return;
         }
         for (String warning : theirs.warnings()) {
@@ -47,13 +47,12 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
             }
         }
         for (String setting : missing(theirs, flags)) {
-            report.blocker(
-                    "config-flag",
-                    zooKeeper
-                            + " has a setting from its command line that Zabra would lack: "
-                            + setting
-                            + ".",
-                    "Add the flag to SERVER_JVMFLAGS.");
+            report.add(
+                    FindingKind.CONFIG_FLAG.found(
+                            zooKeeper
+                                    + " has a setting from its command line that Zabra would lack: "
+                                    + setting
+                                    + "."));
         }
     }
 

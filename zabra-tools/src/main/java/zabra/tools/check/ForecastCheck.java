@@ -1,12 +1,12 @@
 package zabra.tools.check;
 
-import zabra.server.checklist.FailoverFindings;
-import zabra.server.forecast.Forecast;
-import zabra.server.forecast.NextStart;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 import zabra.server.reports.ServerFacts;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
+import zabra.server.verdict.FailoverFindings;
 import zabra.tools.connect.FoundMembers;
 
 /** Lets no server stop while the members know that a failover or a restart would fail. */
@@ -25,10 +25,7 @@ final class ForecastCheck {
                     .map(ServerFacts.OwnFinding::finding)
                     .forEach(one ->
                             add(
-                                    new Finding(
-                                            one.severity(),
-                                            one.id(),
-                                            "",
+                                    one.saying(
                                             "Server " + server.name() + ": " + one.text(),
                                             one.remedy()),
                                     report));
@@ -47,11 +44,11 @@ final class ForecastCheck {
 
     /** People restart a server because they have changed its files, so a change is no obstacle. */
     private static void add(Finding finding, CheckReport report) {
-        switch (finding.id()) {
-            case NextStart.FAILS, Forecast.DISK_FAILS -> report.blockerUnlessAccepted(finding);
-            case NextStart.DIFFERS, NextStart.UNKNOWN ->
-                    report.warning(finding.id(), finding.text(), "");
-            default -> {}
+        if (finding.is(FindingKind.RESTART_FAILS) || finding.is(FindingKind.SERVER_DISK_FAILS)) {
+            report.blockerUnlessAccepted(finding);
+        } else if (finding.is(FindingKind.RESTART_DIFFERS)
+                || finding.is(FindingKind.RESTART_UNKNOWN)) {
+            report.add(finding.saying(finding.text(), "").as(Severity.WARNING));
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import zabra.server.config.LoadedConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.findings.FindingKind;
 
 /** Reports a blocker if ZooKeeper verifies the host names of other servers and Zabra would not. */
 final class HostNameCheck {
@@ -34,12 +35,11 @@ final class HostNameCheck {
                 .filter(NOT_CHECKING.asMatchPredicate().negate())
                 .findFirst()
                 .ifPresent(version ->
-                        report.blocker(
-                                "config-host-names",
-                                "ZooKeeper "
-                                        + version
-                                        + " checks the host names of other servers. With this file"
-                                        + " Zabra does not.",
-                                "Add ssl.quorum.hostnameVerification=true."));
+                        report.add(
+                                FindingKind.CONFIG_HOST_NAMES.found(
+                                        "ZooKeeper "
+                                                + version
+                                                + " checks the host names of other servers. With"
+                                                + " this file Zabra does not.")));
     }
 }

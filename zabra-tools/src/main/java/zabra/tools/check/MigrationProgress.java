@@ -2,6 +2,7 @@ package zabra.tools.check;
 
 import java.util.Comparator;
 import java.util.List;
+import zabra.server.findings.FindingKind;
 import zabra.tools.connect.ServerProbe;
 
 /** Says which server a migration replaces next, or that the migration is done. */
@@ -21,21 +22,24 @@ final class MigrationProgress {
         CheckReport report = whole.about("the migration");
         long migrated = serving.stream().filter(ServerProbe::isZabra).count();
         if (migrated == members) {
-            report.ok(
-                    "migration-done",
-                    (members == 1 ? "The server runs" : "All " + members + " servers run")
-                            + " Zabra, so the migration is done.");
+            report.add(
+                    FindingKind.MIGRATION_DONE.fine(
+                            (members == 1 ? "The server runs" : "All " + members + " servers run")
+                                    + " Zabra, so the migration is done."));
             return;
         }
         serving.stream()
                 .filter(one -> !one.isZabra() && !one.version().isEmpty())
                 .min(Comparator.comparing(one -> one.status().leads()))
                 .ifPresent(next ->
-                        report.ok(
-                                "migration-next",
-                                members == 1
-                                        ? "The server runs ZooKeeper."
-                                        : "Zabra runs on %d of %d servers. Migrate %s next."
-                                                .formatted(migrated, members, next.target())));
+                        report.add(
+                                FindingKind.MIGRATION_NEXT.fine(
+                                        members == 1
+                                                ? "The server runs ZooKeeper."
+                                                : "Zabra runs on %d of %d servers. Migrate %s next."
+                                                        .formatted(
+                                                                migrated,
+                                                                members,
+                                                                next.target()))));
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.findings.FindingKind;
 import zabra.server.start.NeededPort;
 
 /**
@@ -28,10 +29,9 @@ final class PortCheck {
             earlier.stream()
                     .filter(port::overlaps)
                     .forEach(other ->
-                            report.blocker(
-                                    "port-twice",
-                                    port + " is also " + other + ".",
-                                    "Choose another port."));
+                            report.add(
+                                    FindingKind.PORT_TWICE.found(
+                                            port + " is also " + other + ".")));
             earlier.add(port);
             boolean inUseByServer =
                     starting
@@ -43,19 +43,15 @@ final class PortCheck {
                                                             .contains(port.name()))
                                     .isPresent();
             if (!port.isOnThisMachine()) {
-                report.blocker(
-                        "port-address",
-                        port + " is not an address of this machine.",
-                        "Correct the address or myid, or run the check on the server's machine.");
+                report.add(
+                        FindingKind.PORT_ADDRESS.found(
+                                port + " is not an address of this machine."));
             } else if (!inUseByServer) {
                 port.bindError()
                         .ifPresent(why ->
-                                report.unknown(
-                                        "port-taken",
-                                        port + " cannot be opened: " + why + ".",
-                                        "If the old server has it, run the check as that server's"
-                                            + " user, and compare dataDir. Otherwise choose another"
-                                            + " port."));
+                                report.add(
+                                        FindingKind.PORT_TAKEN.found(
+                                                port + " cannot be opened: " + why + ".")));
             }
         }
     }

@@ -10,12 +10,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import zabra.peer.access.TreeRules;
 import zabra.protocol.Zxid;
-import zabra.server.checklist.Tolerance;
 import zabra.server.config.DataDirs;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.findings.FindingKind;
+import zabra.server.verdict.Tolerance;
 import zabra.storage.StorageException;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
@@ -58,14 +59,14 @@ public final class Preflight {
 
     /** Adds a problem of the log's configuration, which only the launcher can read. */
     public void addLogProblem(Path file, String problem) {
-        report.about(file).blocker("log-unusable", problem, "");
+        report.about(file).add(FindingKind.LOG_UNUSABLE.found(problem));
     }
 
     /**
      * Adds a problem of the environment files or the JVM's flags, which only the script can read.
      */
     public void addEnvironmentProblem(String problem) {
-        report.about("the environment").blocker("environment-unusable", problem, "");
+        report.about("the environment").add(FindingKind.ENVIRONMENT_UNUSABLE.found(problem));
     }
 
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
@@ -119,7 +120,9 @@ public final class Preflight {
                     config.isPresent() ? settings.connector(config.get()) : settings.connector();
         } catch (IOException e) {
             report.about("the ensemble")
-                    .unknown("ensemble-no-client", "No server was asked: " + e.getMessage(), "");
+                    .add(
+                            FindingKind.ENSEMBLE_NO_CLIENT.found(
+                                    "No server was asked: " + e.getMessage()));
             return;
         }
         long deadline = System.nanoTime() + wait.toNanos();
@@ -170,22 +173,21 @@ public final class Preflight {
             BackupTool.verify(
                     file,
                     (archive, files) ->
-                            backup.ok(
-                                    "backup-good",
-                                    "The backup is complete, up to transaction "
-                                            + Zxid.toString(archive.summary().lastZxid())
-                                            + ". Access rules: "
-                                            + RuleSearch.in(files, archive.end())
-                                                    .map(TreeRules::describe)
-                                                    .orElse("unknown")
-                                            + "."));
+                            backup.add(
+                                    FindingKind.BACKUP_GOOD.fine(
+                                            "The backup is complete, up to transaction "
+                                                    + Zxid.toString(archive.summary().lastZxid())
+                                                    + ". Access rules: "
+                                                    + RuleSearch.in(files, archive.end())
+                                                            .map(TreeRules::describe)
+                                                            .orElse("unknown")
+                                                    + ".")));
         } catch (StorageException e) {
-            backup.blocker("backup-damaged", e.getMessage() + ".", "");
+            backup.add(FindingKind.BACKUP_DAMAGED.found(e.getMessage() + "."));
         } catch (IOException e) {
-            backup.unknown(
-                    "backup-unread",
-                    "It cannot be unpacked: " + e.getMessage() + ".",
-                    "Check the permissions, and the space in the temporary directory.");
+            backup.add(
+                    FindingKind.BACKUP_UNREAD.found(
+                            "It cannot be unpacked: " + e.getMessage() + "."));
         }
         return report;
     }

@@ -11,6 +11,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
+import zabra.server.findings.FindingKind;
 import zabra.tools.connect.ServerAddress;
 
 /**
@@ -20,7 +21,6 @@ import zabra.tools.connect.ServerAddress;
  * number, so it never takes the check for a server.
  */
 final class QuorumTlsCheck {
-    private static final String ID = "ensemble-tls";
 
     /** The first bytes of the election protocol. */
     private static final byte[] PLAIN = {-1, -1, -1, -1, -1, -1, 0};
@@ -55,21 +55,18 @@ final class QuorumTlsCheck {
             socket.setSoTimeout(tls ? TIMEOUT_MILLIS : PLAIN_WAIT_MILLIS);
             socket.getOutputStream().write(tls ? ALERT : PLAIN);
             if (reacts(socket) != tls) {
-                report.unknown(
-                        ID,
-                        port
-                                + (tls ? " does not answer TLS" : " refuses plain text")
-                                + ", and this server has sslQuorum="
-                                + tls
-                                + ".",
-                        "Give all servers the same sslQuorum. To change it, set"
-                                + " portUnification=true first.");
+                report.add(
+                        FindingKind.ENSEMBLE_TLS.found(
+                                port
+                                        + (tls ? " does not answer TLS" : " refuses plain text")
+                                        + ", and this server has sslQuorum="
+                                        + tls
+                                        + "."));
             }
         } catch (IOException e) {
-            report.unknown(
-                    "ensemble-election-port",
-                    port + " cannot be reached: " + e.getMessage() + ".",
-                    "Check the server line and the firewall.");
+            report.add(
+                    FindingKind.ENSEMBLE_ELECTION_PORT.found(
+                            port + " cannot be reached: " + e.getMessage() + "."));
         }
     }
 

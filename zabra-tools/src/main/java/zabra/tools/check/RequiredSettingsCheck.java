@@ -3,7 +3,9 @@ package zabra.tools.check;
 import java.util.Optional;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 
 /** Checks that the configuration enables the features that the data uses. */
 final class RequiredSettingsCheck {
@@ -30,25 +32,23 @@ final class RequiredSettingsCheck {
                 && !config.map(known -> known.tree().tree().extendedTypes()).orElse(false)) {
             need(
                     config,
-                    "data-ttl",
-                    "Znodes with a time to live: "
-                            + inventory.ttlCount()
-                            + ". Without extendedTypesEnabled a server takes them for ephemerals"
-                            + " and deletes them.",
-                    "Have extendedTypesEnabled=true in zoo.cfg.");
+                    FindingKind.DATA_TTL.found(
+                            "Znodes with a time to live: "
+                                    + inventory.ttlCount()
+                                    + ". Without extendedTypesEnabled a server takes them for"
+                                    + " ephemerals and deletes them."));
         }
         int buffer = config.map(known -> known.requests().frameBytesMax()).orElse(BUFFER_DEFAULT);
         if (inventory.largest() > buffer) {
             need(
                     config,
-                    "data-large-znode",
-                    inventory.largestPath()
-                            + " has "
-                            + inventory.largest()
-                            + " bytes, more than a client may send with jute.maxbuffer="
-                            + buffer
-                            + ".",
-                    "Have the jute.maxbuffer in zoo.cfg that the servers have had so far.");
+                    FindingKind.DATA_LARGE_ZNODE.found(
+                            inventory.largestPath()
+                                    + " has "
+                                    + inventory.largest()
+                                    + " bytes, more than a client may send with jute.maxbuffer="
+                                    + buffer
+                                    + "."));
         }
     }
 
@@ -75,25 +75,19 @@ final class RequiredSettingsCheck {
                 };
         String text = "ACLs name users of the scheme " + scheme;
         if (remedy.isEmpty()) {
-            report.blocker(
-                    "data-acl-scheme",
-                    text + ", which Zabra does not have: nobody could use these znodes.",
-                    "Give these znodes other ACLs first.");
+            report.add(
+                    FindingKind.DATA_ACL_SCHEME.found(
+                            text + ", which Zabra does not have: nobody could use these znodes."));
         } else {
             need(
                     auth,
-                    "data-acl-scheme",
-                    text + ". A server without this scheme lets none of them in.",
-                    remedy);
+                    FindingKind.DATA_ACL_SCHEME.found(
+                            text + ". A server without this scheme lets none of them in.", remedy));
         }
     }
 
     /** Reports a blocker if the configuration is known, and a warning otherwise. */
-    private void need(Optional<?> config, String id, String text, String remedy) {
-        report.add(
-                config.isPresent() ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
-                id,
-                text,
-                remedy);
+    private void need(Optional<?> config, Finding missing) {
+        report.add(config.isPresent() ? missing : missing.as(Severity.WARNING));
     }
 }

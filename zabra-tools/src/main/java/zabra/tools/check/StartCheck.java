@@ -9,6 +9,8 @@ import zabra.network.tls.TlsException;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 import zabra.server.ports.ServerLogins;
 import zabra.server.start.StartInputs;
 import zabra.storage.StorageException;
@@ -16,10 +18,6 @@ import zabra.tools.connect.ServerAddress;
 
 /** Runs the first steps of a server's start, and checks that clients can log in. */
 final class StartCheck {
-    private static final String JAAS_ADVICE =
-            "Set -Djava.security.auth.login.config in SERVER_JVMFLAGS, and check the section Server"
-                    + " of that file.";
-
     private StartCheck() {}
 
     /** Returns the configuration with the stored members, or the given one after a failure. */
@@ -27,7 +25,8 @@ final class StartCheck {
         try {
             config.dirs().verify();
             StartInputs inputs =
-                    StartInputs.check(config, text -> report.warning("start-note", text, ""));
+                    StartInputs.check(
+                            config, text -> report.add(FindingKind.START_NOTE.found(text)));
             logins(config.auth(), inputs.logins(), running, report);
             return config.withEnsemble(
                     inputs.config()
@@ -40,8 +39,9 @@ final class StartCheck {
         } catch (IOException | StorageException e) {
             // ConfigCheck has reported the stores.
             if (!(e.getCause() instanceof TlsException)) {
-                report.blocker(
-                        "start-refused", "The server would not start: " + e.getMessage(), "");
+                report.add(
+                        FindingKind.START_REFUSED.found(
+                                "The server would not start: " + e.getMessage()));
             }
             return config;
         }
@@ -53,15 +53,14 @@ final class StartCheck {
         Membership all = stored.membership().withHostsOf(inFile, stored.sid());
         for (Member member : all.members().values()) {
             if (member.sid() != stored.sid() && ServerAddress.lacksHost(member, all)) {
-                report.blocker(
-                        "config-wildcard-host",
-                        "The line server."
-                                + member.sid()
-                                + "="
-                                + member
-                                + " names no host, so this server cannot connect to that one.",
-                        "Write the real host into this line, in zoo.cfg or in its"
-                                + " dynamicConfigFile.");
+                report.add(
+                        FindingKind.CONFIG_WILDCARD_HOST.found(
+                                "The line server."
+                                        + member.sid()
+                                        + "="
+                                        + member
+                                        + " names no host, so this server cannot connect to that"
+                                        + " one."));
             }
         }
         return stored.withMembership(all);
@@ -70,33 +69,26 @@ final class StartCheck {
     private static void logins(
             AuthConfig auth, ServerLogins logins, boolean running, CheckReport report) {
         if (!logins.isVerified()) {
-            report.unknown(
-                    "login-kdc",
-                    "No Kerberos KDC answers, so the server's key was not checked.",
-                    "Check krb5.conf and the network.");
+            report.add(
+                    FindingKind.LOGIN_KDC.found(
+                            "No Kerberos KDC answers, so the server's key was not checked."));
         }
         logins.servers()
                 .flatMap(QuorumLogins::ownLoginProblem)
-                .ifPresent(problem ->
-                        report.unknown(
-                                "login-quorum",
-                                problem,
-                                "Servers with the same JAAS file refuse this one. Correct the user"
-                                        + " or the password."));
+                .ifPresent(problem -> report.add(FindingKind.LOGIN_QUORUM.found(problem)));
         if (logins.clients().filter(SaslServers::hasUsers).isPresent()) {
             return;
         }
         String nobody = "SASL is configured, but no client can log in by it.";
         if (auth.enforceEnabled() && auth.enforceSchemes().stream().allMatch("sasl"::equals)) {
-            report.blocker(
-                    "login-impossible",
-                    nobody + " So the server refuses all clients.",
-                    JAAS_ADVICE);
+            report.add(
+                    FindingKind.LOGIN_IMPOSSIBLE.found(
+                            nobody + " So the server refuses all clients."));
         } else if (auth.saslEnabled() && !running) {
             // No process shows whether the old server had another JAAS file.
-            report.unknown("login-no-users", nobody, JAAS_ADVICE);
+            report.add(FindingKind.LOGIN_NO_USERS.found(nobody));
         } else if (auth.saslEnabled() || logins.clients().isPresent()) {
-            report.warning("login-no-users", nobody, JAAS_ADVICE);
+            report.add(FindingKind.LOGIN_NO_USERS.found(nobody).as(Severity.WARNING));
         }
     }
 }

@@ -23,7 +23,6 @@ import zabra.peer.access.StoredAccess;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.WordAnswer;
-import zabra.server.checklist.Findings;
 import zabra.server.operations.AdminException;
 import zabra.server.operations.Call;
 import zabra.server.operations.Operations;
@@ -35,6 +34,7 @@ import zabra.server.survey.MemberStatus;
 import zabra.server.survey.MemberStatus.Counters;
 import zabra.server.survey.MemberStatus.Mode;
 import zabra.server.survey.Roster;
+import zabra.server.verdict.Findings;
 
 /**
  * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a

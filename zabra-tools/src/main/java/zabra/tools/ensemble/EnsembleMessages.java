@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.server.checklist.FailoverFindings;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
+import zabra.server.verdict.FailoverFindings;
 import zabra.tools.connect.ServerAddress;
 
 /** The explanations and warnings that {@code zabra ensemble} prints. */

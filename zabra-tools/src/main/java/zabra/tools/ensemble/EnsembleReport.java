@@ -4,9 +4,9 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import zabra.json.JsonObject;
-import zabra.server.checklist.FailoverFindings;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
+import zabra.server.verdict.FailoverFindings;
 import zabra.tools.text.Table;
 
 /** Prints the status of an ensemble as a table or as JSON. */

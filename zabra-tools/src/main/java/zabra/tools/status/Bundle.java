@@ -19,7 +19,6 @@ import java.util.zip.ZipOutputStream;
 import zabra.json.JsonFormat;
 import zabra.json.JsonRecords;
 import zabra.protocol.Printable;
-import zabra.server.checklist.Assessment;
 import zabra.server.monitoring.ServerVersion;
 import zabra.server.operations.Operations;
 import zabra.server.reports.Diagnostics;
@@ -28,6 +27,7 @@ import zabra.server.reports.ServerFacts;
 import zabra.server.survey.Answer;
 import zabra.server.survey.MemberStatus;
 import zabra.server.survey.Survey;
+import zabra.server.verdict.Assessment;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.FoundMembers;
 

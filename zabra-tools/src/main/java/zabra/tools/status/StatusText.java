@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import zabra.protocol.Printable;
-import zabra.server.checklist.Assessment;
-import zabra.server.reports.Finding.Severity;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
+import zabra.server.verdict.Assessment;
 import zabra.tools.text.Table;
 
 /** Formats the answer of {@code zabra status} for people. */
@@ -46,7 +47,7 @@ public final class StatusText {
     private static boolean isNoMember(Assessment assessment, Assessment.Server server) {
         return assessment.findings().stream()
                 .anyMatch(line ->
-                        line.id().equals("server-no-member")
+                        line.id().equals(FindingKind.SERVER_NO_MEMBER.id())
                                 && line.about().equals("server " + server.id()));
     }
 

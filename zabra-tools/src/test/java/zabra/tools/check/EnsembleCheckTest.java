@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ConnectString;
 import zabra.fixtures.OwnPorts;
-import zabra.server.checklist.Assessment;
+import zabra.server.verdict.Assessment;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Endpoints;

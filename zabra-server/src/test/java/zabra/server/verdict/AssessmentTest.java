@@ -1,4 +1,4 @@
-package zabra.server.checklist;
+package zabra.server.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -17,8 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.consensus.quorum.Membership;
 import zabra.json.JsonReader;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.operations.Operations;
-import zabra.server.reports.Finding;
 import zabra.server.reports.ServerFacts;
 import zabra.server.reports.ServerFacts.Backup;
 import zabra.server.reports.ServerFacts.OwnFinding;
@@ -41,7 +42,7 @@ final class AssessmentTest {
         Optional<Backup> backup = Optional.of(new Backup(3_000, true));
         Optional<ServerFacts.Store> store = Optional.of(new ServerFacts.Store(true, 0));
         Optional<Long> logWaitMillis = Optional.of(0L);
-        Finding own = Finding.ok("saved-copy", "None.");
+        Finding own = FindingKind.SAVED_COPY.fine("None.");
         List<String> accepted = List.of();
 
         Server(long sid) {
@@ -255,7 +256,7 @@ final class AssessmentTest {
 
     @Test
     void anAcceptedFindingStaysButDoesNotCount() {
-        server(2).own = Finding.warning("saved-copy", "One.", "");
+        server(2).own = FindingKind.SAVED_COPY.found("One.", "");
         server(3).own = server(2).own;
         assertThat(assess().findings().getFirst().about()).isEqualTo("servers 2 and 3");
         assertThat(assess("saved-copy").severity()).isEqualTo("ok");
@@ -317,7 +318,7 @@ final class AssessmentTest {
         for (long sid : List.of(2L, 3L)) {
             assertThat(assess().quorum()).isTrue();
             server(sid).logWaitMillis = Optional.of(3_000L);
-            server(sid).own = Finding.warning("server-disk-slow", "Waits.", "");
+            server(sid).own = FindingKind.SERVER_DISK_SLOW.found("Waits.", "");
             assertThat(ids(true)).doesNotContain("ensemble-tolerance", "ensemble-zone");
         }
         assertThat(assess().quorum()).isFalse();

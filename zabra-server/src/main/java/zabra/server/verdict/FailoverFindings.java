@@ -1,4 +1,4 @@
-package zabra.server.checklist;
+package zabra.server.verdict;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Member;
-import zabra.server.forecast.Forecast;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.reports.ServerFacts;
 import zabra.server.reports.ServerFacts.Link;
 import zabra.server.survey.EnsembleStatus;
@@ -22,10 +22,6 @@ import zabra.server.survey.MemberStatus;
  * elected, so each must reach both ports of each voter, and must be able to write.
  */
 public record FailoverFindings(EnsembleStatus status) {
-
-    public static final String LINK = "ensemble-link";
-    static final String AT_RISK = "ensemble-failover";
-    public static final String UNKNOWN = "ensemble-failover-unknown";
 
     /** The results for the members that still serve. */
     private List<Link> links() {
@@ -56,15 +52,12 @@ public record FailoverFindings(EnsembleStatus status) {
                                 .add(link.from()));
         return callers.entrySet().stream()
                 .map(each ->
-                        Finding.warning(
-                                LINK,
+                        FindingKind.ENSEMBLE_LINK.found(
                                 Findings.capitalized(
                                                 Findings.named("server", each.getValue(), "and"))
                                         + " cannot open a new connection to "
                                         + each.getKey()
-                                        + ".",
-                                "Check the firewall, the MTU, the host name, the certificates and"
-                                        + " the logins of these servers."))
+                                        + "."))
                 .toList();
     }
 
@@ -89,8 +82,8 @@ public record FailoverFindings(EnsembleStatus status) {
                 status.server(sid)
                         .flatMap(MemberStatus::facts)
                         .filter(facts ->
-                                facts.hasFound("server-disk-slow")
-                                        || facts.hasFound(Forecast.DISK_FAILS))
+                                facts.hasFound(FindingKind.SERVER_DISK_SLOW)
+                                        || facts.hasFound(FindingKind.SERVER_DISK_FAILS))
                         .isPresent());
         return writers;
     }
@@ -116,8 +109,7 @@ public record FailoverFindings(EnsembleStatus status) {
         return losses.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        Finding.warning(
-                                AT_RISK,
+                        FindingKind.ENSEMBLE_FAILOVER.found(
                                 "If "
                                         + String.join(", or ", losses)
                                         + " fails, the others may be unable to elect a leader or to"
@@ -163,8 +155,7 @@ public record FailoverFindings(EnsembleStatus status) {
         String text = "It is unknown whether the others could elect a leader after a failure: ";
         if (!outsiders().isEmpty()) {
             return Optional.of(
-                    Finding.unknown(
-                            UNKNOWN,
+                    FindingKind.ENSEMBLE_FAILOVER_UNKNOWN.found(
                             text + "there is no proof from " + Findings.names(outsiders()) + ".",
                             "Every voter must run Zabra 0.5.0 or later, and show you its"
                                     + " findings. If that is so, ask again."));
@@ -172,9 +163,7 @@ public record FailoverFindings(EnsembleStatus status) {
         return results == 2L * voters.size() * (voters.size() - 1)
                 ? Optional.empty()
                 : Optional.of(
-                        Finding.unknown(
-                                UNKNOWN,
-                                text + "not all new connections have been answered yet.",
-                                "Ask again in 15 seconds."));
+                        FindingKind.ENSEMBLE_FAILOVER_UNKNOWN.found(
+                                text + "not all new connections have been answered yet."));
     }
 }

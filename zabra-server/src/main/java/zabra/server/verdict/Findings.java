@@ -1,10 +1,11 @@
-package zabra.server.checklist;
+package zabra.server.verdict;
 
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.survey.MemberStatus;
 
 /** The findings that {@code zabra check} and {@code zabra status} both make, and their wording. */
@@ -20,14 +21,9 @@ public final class Findings {
         String text = "It " + server.absence() + ".";
         if (server.mode() == MemberStatus.Mode.UNKNOWN
                 || server.address().equals(MemberStatus.NO_ADDRESS)) {
-            return Finding.unknown(
-                    "server-unasked",
-                    text,
-                    "Add its client port to its server line, or give all addresses to zabra"
-                            + " status.");
+            return FindingKind.SERVER_UNASKED.found(text);
         }
-        return Finding.warning(
-                "server-down",
+        return FindingKind.SERVER_DOWN.found(
                 text,
                 server.hasAnswered() || CLOSED.matcher(text).find()
                         ? "Check its client address, the firewall, its certificate and its limits"
@@ -41,8 +37,7 @@ public final class Findings {
                 .map(facts -> facts.state().whyIdle())
                 .filter(why -> !why.isEmpty())
                 .map(why ->
-                        Finding.warning(
-                                "server-not-serving",
+                        FindingKind.SERVER_NOT_SERVING.found(
                                 "It answers, but serves nobody: "
                                         + why
                                         + (why.endsWith(".") ? "" : "."),
@@ -51,10 +46,8 @@ public final class Findings {
     }
 
     public static Finding notServing() {
-        return Finding.warning(
-                "server-not-serving",
-                "It answers, but serves nobody: it has found no leader, or still reads its data.",
-                "Wait until it serves; its log says what it waits for.");
+        return FindingKind.SERVER_NOT_SERVING.found(
+                "It answers, but serves nobody: it has found no leader, or still reads its data.");
     }
 
     /** For a server that follows without a vote, such as an old member after a rescue. */
@@ -64,8 +57,7 @@ public final class Findings {
                         .map(facts -> facts.evidence().ownLine())
                         .filter(own -> !own.isEmpty())
                         .orElse("HOST:2888:3888;2181");
-        return Finding.warning(
-                "server-no-member",
+        return FindingKind.SERVER_NO_MEMBER.found(
                 "It follows the leader, but is no member, and does not vote.",
                 "Stop it, or add it: zabra ensemble add '"
                         + server.sid()
@@ -75,60 +67,48 @@ public final class Findings {
     }
 
     public static Finding outside(String mode) {
-        return Finding.warning(
-                "server-outside",
-                "It is not in a quorum: its mode is " + mode + ".",
-                "Look at its server lines and its log.");
+        return FindingKind.SERVER_OUTSIDE.found("It is not in a quorum: its mode is " + mode + ".");
     }
 
     /** {@code how} says how far the server is behind. */
     public static Finding lags(String how) {
-        return Finding.warning(
-                "server-lags",
-                "It lags behind: " + how + ".",
-                "Wait until it has caught up. If it does not, look at its disk and its network.");
+        return FindingKind.SERVER_LAGS.found("It lags behind: " + how + ".");
     }
 
     public static Finding digestMismatches(long count) {
-        return Finding.warning(
-                "server-digest",
+        return FindingKind.SERVER_DIGEST.found(
                 "It has found "
                         + count
-                        + " times that its state is not the leader's (digest mismatches).",
-                "Compare the servers' data. A wrong one gets the right data when it starts with an"
-                        + " empty version-2.");
+                        + " times that its state is not the leader's (digest mismatches).");
     }
 
     public static Finding membersUnknown() {
-        return Finding.unknown(
-                "ensemble-members-unknown",
-                "No server tells its members, so the quorum is unknown.",
-                "Give a zoo.cfg, allow the word conf, or give a login.");
+        return FindingKind.ENSEMBLE_MEMBERS_UNKNOWN.found(
+                "No server tells its members, so the quorum is unknown.");
     }
 
     public static Finding otherMembers(Collection<Long> theirs) {
-        return Finding.warning(
-                "ensemble-members-differ",
+        return FindingKind.ENSEMBLE_MEMBERS_DIFFER.found(
                 "Its server lines are not the others': it has servers "
                         + theirs
-                        + " with other addresses or roles.",
-                "Give all servers the same lines first, by a restart of one after the other.");
+                        + " with other addresses or roles.");
     }
 
     public static Finding severalLeaders(List<MemberStatus> leaders) {
-        return Finding.critical(
-                "ensemble-leaders",
+        return FindingKind.ENSEMBLE_LEADERS.found(
                 "More than one server says that it leads: "
                         + names(leaders)
-                        + ". They are of different ensembles, or the leader changes just now.",
-                "Check again in a minute.");
+                        + ". They are of different ensembles, or the leader changes just now.");
     }
 
     public static Finding versionsDiffer(Collection<String> versions) {
-        return Finding.warning(
-                "ensemble-versions",
-                "The servers are of different versions: " + String.join(", ", versions) + ".",
-                "Finish that update.");
+        return FindingKind.ENSEMBLE_VERSIONS.found(
+                "The servers are of different versions: " + String.join(", ", versions) + ".");
+    }
+
+    public static Finding restartUnknown(String why, String remedy) {
+        return FindingKind.RESTART_UNKNOWN.found(
+                "It is unknown whether the server would restart: " + why + ".", remedy);
     }
 
     /** Such as {@code servers 1 and 3}. A server without a known id has its address instead. */

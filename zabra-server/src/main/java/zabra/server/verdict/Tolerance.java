@@ -1,4 +1,4 @@
-package zabra.server.checklist;
+package zabra.server.verdict;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Majority;
 import zabra.consensus.quorum.Membership;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 
 /**
  * Which failures some voters survive, also with groups and weights.
@@ -69,8 +70,7 @@ public record Tolerance(Membership members, Set<Long> voters) {
             return Optional.empty();
         }
         return Optional.of(
-                Finding.warning(
-                        "ensemble-fragile",
+                FindingKind.ENSEMBLE_FRAGILE.found(
                         "One server can stop the ensemble. Nobody is served while "
                                 + either("server", needed())
                                 + " is down.",
@@ -98,24 +98,20 @@ public record Tolerance(Membership members, Set<Long> voters) {
         byZone.values().removeIf(sids -> sids.size() == 1 || survives(sids));
         if (!byZone.isEmpty()) {
             return Optional.of(
-                    Finding.warning(
-                            "ensemble-zone",
+                    FindingKind.ENSEMBLE_ZONE.found(
                             "One zone can stop the ensemble. Nobody is served while "
                                     + either("zone", byZone.keySet())
-                                    + " is down.",
-                            "Run the voters in three zones, with less than half of them in each."));
+                                    + " is down."));
         }
         if (!needed().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 unnamed == null
-                        ? Finding.ok("ensemble-zone", "Any one zone may fail.")
-                        : Finding.unknown(
-                                "ensemble-zone-unknown",
+                        ? FindingKind.ENSEMBLE_ZONE.fine("Any one zone may fail.")
+                        : FindingKind.ENSEMBLE_ZONE_UNKNOWN.found(
                                 "It is unknown whether a zone may fail: no zone is known for "
                                         + Findings.named("server", unnamed, "and")
-                                        + ".",
-                                "Set member.zone on every Zabra server."));
+                                        + "."));
     }
 }

@@ -1,4 +1,4 @@
-package zabra.server.checklist;
+package zabra.server.verdict;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,13 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Membership;
-import zabra.server.forecast.NextStart;
-import zabra.server.reports.Finding;
-import zabra.server.reports.Finding.Severity;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 import zabra.server.reports.ServerFacts;
 import zabra.server.reports.ServerFacts.Backup;
 import zabra.server.survey.MemberStatus;
@@ -26,13 +25,9 @@ import zabra.server.survey.MemberStatus;
  * only if every server has answered.
  */
 record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
-    static final String UNRESTORABLE = "backup-unrestorable";
 
     /** The age at which the chart's alert begins. */
     private static final long CONTINUOUS_MILLIS_MAX = 60_000;
-
-    /** A daily backup may be a little late. */
-    static final long SINGLE_MILLIS_MAX = TimeUnit.HOURS.toMillis(25);
 
     /** Machines of one size do not report quite the same memory. */
     private static final double MEMORY_SHARE_MIN = 0.9;
@@ -64,8 +59,8 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         boolean comparable = servers.stream().noneMatch(one -> one.version().endsWith("unknown"));
         if (found.isEmpty() && comparable && isComplete() && servers.size() > 1) {
             found.add(
-                    Finding.ok(
-                            "ensemble-alike", "All servers have the same version and settings."));
+                    FindingKind.ENSEMBLE_ALIKE.fine(
+                            "All servers have the same version and settings."));
         }
         Optional<Finding> store = store();
         backup().filter(age ->
@@ -99,24 +94,21 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         if (newest.isEmpty()) {
             if (isComplete()) {
                 return Optional.of(
-                        Finding.warning("backup-none", "No server knows of a backup.", remedy));
+                        FindingKind.BACKUP_NONE.found("No server knows of a backup.", remedy));
             }
             return Optional.of(
-                            Finding.unknown(
-                                    "backup-unknown",
-                                    "It is unknown whether there is a backup.",
-                                    "Look into the store with zabra backups."))
+                            FindingKind.BACKUP_UNKNOWN.found(
+                                    "It is unknown whether there is a backup."))
                     .filter(_ -> servers.stream().anyMatch(MemberStatus::hasAnswered));
         }
         Backup backup = newest.get();
         String text = "The newest backup is " + Finding.duration(backup.ageMillis()) + " old.";
         if (backup.ageMillis()
-                <= (backup.continuous() ? CONTINUOUS_MILLIS_MAX : SINGLE_MILLIS_MAX)) {
-            return Optional.of(Finding.ok("backup-good", text));
+                <= (backup.continuous() ? CONTINUOUS_MILLIS_MAX : Backup.SINGLE_MILLIS_MAX)) {
+            return Optional.of(FindingKind.BACKUP_GOOD.fine(text));
         }
         return Optional.of(
-                Finding.warning(
-                        "backup-old",
+                FindingKind.BACKUP_OLD.found(
                         text,
                         backup.continuous()
                                 ? "The continuous backup has stopped, or fails. Read its output."
@@ -135,11 +127,10 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                         .toList();
         if (!refused.isEmpty()) {
             return Optional.of(
-                    Finding.warning(
-                                    UNRESTORABLE,
+                    FindingKind.BACKUP_UNRESTORABLE
+                            .found(
                                     "A restore would refuse the store of the backup, or ask a"
-                                            + " question.",
-                                    "The output of that backup says why, and what to do.")
+                                            + " question.")
                             .about(Findings.names(refused)));
         }
         if (newestBackup()
@@ -151,13 +142,11 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         if (facts().flatMap(facts -> facts.evidence().store().stream())
                 .anyMatch(store -> store.ageMillis() <= ServerFacts.EVIDENCE_MILLIS_MAX)) {
             return Optional.of(
-                    Finding.ok(
-                            "backup-restorable",
+                    FindingKind.BACKUP_RESTORABLE.fine(
                             "A restore would take the store without a question."));
         }
         return Optional.of(
-                Finding.unknown(
-                        "backup-store-unknown",
+                FindingKind.BACKUP_STORE_UNKNOWN.found(
                         "It is unknown whether a restore would take the store.",
                         "Ask again in a minute. The backup and its server need release 0.5.0."));
     }
@@ -194,16 +183,13 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     }
 
     private static Finding settingDiffers(String key, Map<String, List<MemberStatus>> values) {
-        return Finding.warning(
-                "ensemble-settings",
+        return FindingKind.ENSEMBLE_SETTINGS.found(
                 values.entrySet().stream()
                         .map(each ->
                                 (each.getKey().isEmpty() ? "not set" : each.getKey())
                                         + " on "
                                         + Findings.names(each.getValue()))
-                        .collect(Collectors.joining(", but ", "The setting " + key + " is ", ".")),
-                "Give all servers the same value, and run zabra reload --all. Restart the servers"
-                        + " if the key waits for that.");
+                        .collect(Collectors.joining(", but ", "The setting " + key + " is ", ".")));
     }
 
     private Optional<Finding> memory() {
@@ -215,11 +201,9 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
             return Optional.empty();
         }
         return Optional.of(
-                Finding.warning(
-                        "ensemble-memory",
+                FindingKind.ENSEMBLE_MEMORY.found(
                         "The memory budgets range from %s to %s MiB, so a leader can accept more data than another server holds."
-                                .formatted(budgets.getMin() >> 20, budgets.getMax() >> 20),
-                        "Give all servers the same heap, or the same memory.budgetBytes."));
+                                .formatted(budgets.getMin() >> 20, budgets.getMax() >> 20)));
     }
 
     /** Servers that have found the same share a line. */
@@ -233,7 +217,8 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                 found.add(unseen(server));
             } else if (server.facts().filter(facts -> !facts.predicts()).isPresent()) {
                 found.add(
-                        NextStart.unknown("its release does not check that", "Update the server."));
+                        Findings.restartUnknown(
+                                "its release does not check that", "Update the server."));
             }
             found.forEach(one -> finders.computeIfAbsent(one, _ -> new ArrayList<>()).add(server));
         }
@@ -241,7 +226,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         finders.forEach((finding, some) -> {
             if (some.size() == servers.size()) {
                 merged.add(finding);
-            } else if (finding.severity() != Severity.OK || finding.id().equals(OpenTree.RULES)) {
+            } else if (finding.severity() != Severity.OK || finding.is(FindingKind.ACCESS_RULES)) {
                 merged.add(finding.about(Findings.names(some)));
             }
         });
@@ -249,8 +234,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     }
 
     private static Finding unseen(MemberStatus server) {
-        return Finding.unknown(
-                "server-details-unknown",
+        return FindingKind.SERVER_DETAILS_UNKNOWN.found(
                 "Limits, disks, certificates, ACLs and saved copies could not be seen.",
                 remedyOfUnseen(server));
     }

@@ -1,4 +1,4 @@
-package zabra.server.checklist;
+package zabra.server.verdict;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Membership;
-import zabra.server.reports.Finding;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
 import zabra.server.reports.ServerFacts;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
@@ -19,11 +20,6 @@ import zabra.server.survey.MemberStatus.Mode;
  * @param members empty for a standalone server, and if no server tells them
  */
 record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) {
-    static final String NO_QUORUM = "ensemble-no-quorum";
-    static final String DOWN = "ensemble-down";
-    static final String AT_RISK = "ensemble-at-risk";
-
-    private static final String STALLED = "ensemble-stalled";
 
     /** A shorter wait for a disk is only a warning. */
     private static final long STALL_MILLIS = 3_000;
@@ -82,12 +78,10 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                         || members.filter(all -> all.quorums().containsQuorum(left)).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        Finding.critical(
-                                STALLED,
+                        FindingKind.ENSEMBLE_STALLED.found(
                                 "Writes stand still, because the log waits for the disk on "
                                         + Findings.names(stalled)
-                                        + ".",
-                                "Look at the disks of dataLogDir."));
+                                        + "."));
     }
 
     private static Tolerance serving(EnsembleStatus status) {
@@ -112,8 +106,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                                 one.isReachable()
                                         || one.address().equals(MemberStatus.NO_ADDRESS))) {
             found.add(
-                    Finding.critical(
-                            DOWN,
+                    FindingKind.ENSEMBLE_DOWN.found(
                             "No server answers at its client address.",
                             "Look at the network. If the servers need another certificate, use"
                                     + " --tls."));
@@ -124,10 +117,8 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
     private List<Finding> ofRoles() {
         if (isAlone()) {
             return List.of(
-                    Finding.warning(
-                            "server-alone",
-                            "The server runs alone. If it fails, no other takes over.",
-                            "Run an ensemble of three servers."));
+                    FindingKind.SERVER_ALONE.found(
+                            "The server runs alone. If it fails, no other takes over."));
         }
         List<Finding> found = new ArrayList<>();
         if (in(Mode.LEADING).size() > 1) {
@@ -170,13 +161,12 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         int failures = failures(failover);
         if (failures > 0) {
             String count = failures + (failures == 1 ? " more server" : " more servers");
-            found.add(Finding.ok("ensemble-tolerance", count + " may fail."));
+            found.add(FindingKind.ENSEMBLE_TOLERANCE.fine(count + " may fail."));
         } else if (!now.needed().equals(whole.needed())) {
             String risk = Tolerance.either("server", now.needed());
             found.add(
                     in(Mode.UNKNOWN).isEmpty()
-                            ? Finding.warning(
-                                    AT_RISK,
+                            ? FindingKind.ENSEMBLE_AT_RISK.found(
                                     "All writes stop if " + risk + " fails.",
                                     "Bring back "
                                             + Findings.named("server", status.missing(), "and")
@@ -205,23 +195,18 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                         .anyMatch(facts -> facts.complete() && facts.zone().isEmpty());
         return unset || found.severity() != Finding.Severity.UNKNOWN
                 ? found
-                : Finding.unknown(
-                        found.id(), found.text(), "First see the finding server-details-unknown.");
+                : found.saying(found.text(), "First see the finding server-details-unknown.");
     }
 
     private Finding quorumUnknown(String question) {
-        return Finding.unknown(
-                "ensemble-quorum-unknown",
+        return FindingKind.ENSEMBLE_QUORUM_UNKNOWN.found(
                 "It is unknown whether " + question + ".",
                 "Ask " + Findings.names(in(Mode.UNKNOWN)) + ", too.");
     }
 
     private Finding withoutQuorum() {
         if (in(Mode.SILENT).size() == servers.size()) {
-            return Finding.critical(
-                    DOWN,
-                    "No server answers.",
-                    "Start the servers, or look at the network. If they need TLS, use --tls.");
+            return FindingKind.ENSEMBLE_DOWN.found("No server answers.");
         }
         if (servers.stream().anyMatch(MemberStatus::serves)) {
             if (members.isEmpty()) {
@@ -241,8 +226,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                                 + (silent.size() == 1 ? " does" : " do")
                                 + " not answer. ";
         boolean tooFew = !silent.isEmpty() && !mayBeQuorum(Mode.SEARCHING);
-        return Finding.critical(
-                NO_QUORUM,
+        return FindingKind.ENSEMBLE_NO_QUORUM.found(
                 (servers.stream().anyMatch(MemberStatus::serves)
                                 ? "Writes have probably stopped. "
                                 : "Nobody can write. ")

@@ -1,4 +1,4 @@
-package zabra.server.checklist;
+package zabra.server.verdict;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
-import zabra.server.forecast.NextStart;
-import zabra.server.reports.Finding;
-import zabra.server.reports.Finding.Severity;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
 import zabra.server.reports.ServerFacts;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
@@ -35,21 +35,6 @@ public record Assessment(
         Optional<Long> backupAgeMillis,
         List<Line> findings,
         List<Server> servers) {
-    /**
-     * Of two findings with one severity, that whose id begins with an earlier entry comes first.
-     */
-    private static final List<String> URGENT =
-            List.of(
-                    QuorumFindings.AT_RISK,
-                    FailoverFindings.AT_RISK,
-                    FailoverFindings.LINK,
-                    "server-",
-                    "restart-",
-                    "capacity-",
-                    "saved-copy",
-                    "sync-off",
-                    "backup-",
-                    "ensemble-");
 
     /** A {@link Finding}. An accepted one keeps its severity. */
     public record Line(
@@ -145,7 +130,7 @@ public record Assessment(
     private static int urgency(Line line) {
         return Severity.of(line.severity) == Severity.OK
                 ? 0
-                : (int) URGENT.stream().takeWhile(start -> !line.id.startsWith(start)).count();
+                : FindingKind.of(line.id).map(FindingKind::ordinal).orElse(Integer.MAX_VALUE);
     }
 
     private static Severity weight(Line line) {
@@ -158,16 +143,20 @@ public record Assessment(
 
     private static String title(List<Line> lines) {
         List<String> open = lines.stream().filter(line -> !line.accepted).map(Line::id).toList();
-        if (open.contains(QuorumFindings.DOWN)) {
+        if (open.contains(FindingKind.ENSEMBLE_DOWN.id())) {
             return "No answer";
         }
-        if (open.contains(QuorumFindings.NO_QUORUM)) {
+        if (open.contains(FindingKind.ENSEMBLE_NO_QUORUM.id())) {
             return "No quorum";
         }
         return switch (worst(lines)) {
             case BLOCKER -> "Critical";
             case WARNING ->
-                    Stream.of(QuorumFindings.AT_RISK, FailoverFindings.AT_RISK, NextStart.FAILS)
+                    Stream.of(
+                                            FindingKind.ENSEMBLE_AT_RISK,
+                                            FindingKind.ENSEMBLE_FAILOVER,
+                                            FindingKind.RESTART_FAILS)
+                                    .map(FindingKind::id)
                                     .anyMatch(open::contains)
                             ? "At risk"
                             : "Needs attention";
