@@ -10,7 +10,10 @@ import java.util.HexFormat;
 public final class Printable {
     private Printable() {}
 
-    /** The text for a part of one line. */
+    /**
+     * The text for a part of one line. It also escapes the characters that nobody can see, some of
+     * which reverse the direction of the text.
+     */
     public static String line(String text) {
         return escape(text, false);
     }
@@ -20,7 +23,7 @@ public final class Printable {
         return escape(text, true);
     }
 
-    /** Whether {@link #line} escapes the character. */
+    /** Whether the character can start a line or an escape code. */
     public static boolean isControl(int c) {
         return Character.isISOControl(c) || c == 0x2028 || c == 0x2029;
     }
@@ -30,19 +33,32 @@ public final class Printable {
         return "\\u" + HexFormat.of().toHexDigits(c);
     }
 
+    private static boolean isInvisible(int c) {
+        int type = Character.getType(c);
+        return (type == Character.SPACE_SEPARATOR && c != ' ')
+                || type == Character.FORMAT
+                || type == Character.SURROGATE;
+    }
+
     private static String escape(String text, boolean keepLines) {
         StringBuilder out = null;
         int copied = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (isControl(c)
-                    && !(keepLines && (c == '\n' || c == '\t' || text.startsWith("\r\n", i)))) {
+        for (int i = 0; i < text.length(); ) {
+            int c = text.codePointAt(i);
+            int end = i + Character.charCount(c);
+            if (keepLines
+                    ? isControl(c) && c != '\n' && c != '\t' && !text.startsWith("\r\n", i)
+                    : isControl(c) || isInvisible(c)) {
                 if (out == null) {
                     out = new StringBuilder();
                 }
-                out.append(text, copied, i).append(escaped(c));
-                copied = i + 1;
+                out.append(text, copied, i);
+                for (int part = i; part < end; part++) {
+                    out.append(escaped(text.charAt(part)));
+                }
+                copied = end;
             }
+            i = end;
         }
         return out == null ? text : out.append(text, copied, text.length()).toString();
     }

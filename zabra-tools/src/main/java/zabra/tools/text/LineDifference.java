@@ -5,6 +5,8 @@ import com.github.difflib.patch.AbstractDelta;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.protocol.Printable;
 
 /**
@@ -119,22 +121,10 @@ public final class LineDifference {
         int to = Math.min(line.length(), from + WIDTH_MAX);
         shortened |= to - from < line.length();
         StringBuilder text = new StringBuilder(sign).append(from > 0 ? GAP : "");
-        line.substring(from, to).codePoints().forEach(letter -> append(text, letter));
+        text.append(
+                Stream.of(line.substring(from, to).split("\t", -1))
+                        .map(Printable::line)
+                        .collect(Collectors.joining("\t")));
         shown.add(text.append(to < line.length() ? GAP : "").toString());
-    }
-
-    /** Also escapes the invisible characters, some of which reverse the direction of the text. */
-    private static void append(StringBuilder text, int letter) {
-        int type = Character.getType(letter);
-        if ((Printable.isControl(letter) && letter != '\t')
-                || (type == Character.SPACE_SEPARATOR && letter != ' ')
-                || type == Character.FORMAT
-                || type == Character.SURROGATE) {
-            for (char part : Character.toChars(letter)) {
-                text.append(Printable.escaped(part));
-            }
-        } else {
-            text.appendCodePoint(letter);
-        }
     }
 }
