@@ -146,6 +146,19 @@ final class EnvironmentFilesTest {
         assertThat(javaCommand(CHECK)).doesNotContain("port=", "javaagent", "gc.log");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"zkServer.sh reload", "zkCli.sh ls /"})
+    void aCommandBesideTheServerTakesNoneOfItsPortsFilesOrMemory(String command) throws Exception {
+        write(
+                "conf/java.env",
+                "JVMFLAGS='-Dcom.sun.management.jmxremote.port=9010 -javaagent:a.jar=7070"
+                        + " -Xlog:gc:gc.log -Xms8g -Djute.maxbuffer=5'\n"
+                        + "CLIENT_JVMFLAGS=-Xms9m");
+        assertThat(javaCommand("bin/" + command))
+                .contains("-Djute.maxbuffer=5", "-Xms9m")
+                .doesNotContain("9010", "7070", "gc.log", "-Xms8g");
+    }
+
     @Test
     void aLogbackFileGetsZooKeepersProperties() throws Exception {
         write("conf/java.env", "ZOO_LOG_DIR=$PWD/'my logs' ZOO_LOG_FILE=zk.log");
