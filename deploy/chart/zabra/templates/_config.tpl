@@ -99,12 +99,16 @@ replicas changes. The servers reload the live keys themselves, unless these keys
 */}}
 {{- define "zabra.configOfPods" -}}
 {{- $config := include "zabra.config" . -}}
-{{- $min := regexFind "\nminSessionTimeout=.*" $config | trimPrefix "\nminSessionTimeout=" | int -}}
-{{- $max := regexFind "\nmaxSessionTimeout=.*" $config | trimPrefix "\nmaxSessionTimeout=" | int -}}
-{{- $noScheme := and (contains "\nenforce.auth.enabled=true" $config) (not (contains "\nenforce.auth.schemes=" $config)) -}}
-{{- $noSasl := and (regexMatch "SASLAuth=true|schemes=.*sasl" $config) (not (include "zabra.hasLogins" .)) -}}
-{{- $noTls := and (regexMatch "schemes=.*x509" $config) (not (include "zabra.tlsSecret" .)) -}}
-{{- if and (include "zabra.reloads" .) (not (or (gt $min $max) $noScheme $noSasl $noTls)) -}}
+{{- $min := regexFind "\nminSessionTimeout=[1-9]\\d*\n" $config | regexFind "\\d+" | int -}}
+{{- $max := regexFind "\nmaxSessionTimeout=[1-9]\\d*\n" $config | regexFind "\\d+" | int -}}
+{{- /* A line with a space before its key matches no expression. */ -}}
+{{- if or (not $min) (gt $min $max) -}}
+{{- $config = regexReplaceAll "\n((min|max)SessionTimeout=)" $config "\n ${1}" -}}
+{{- end -}}
+{{- if or (not (include "zabra.hasLogins" .)) (contains "\nenforce.auth." $config) -}}
+{{- $config = replace "\nsessionRequireClientSASLAuth=true" "\n sessionRequireClientSASLAuth=true" $config -}}
+{{- end -}}
+{{- if include "zabra.reloads" . -}}
 {{- range regexFindAll "(?m)^[^#\r\n]+" (.Files.Get "files/live-keys.txt") -1 -}}
 {{- $config = regexReplaceAll (printf "(?m)\n%s$" .) $config "" -}}
 {{- end -}}

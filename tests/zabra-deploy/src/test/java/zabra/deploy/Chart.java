@@ -135,6 +135,18 @@ final class Chart {
                 values);
     }
 
+    /**
+     * The objects of one more template.
+     *
+     * @param copy an empty directory
+     */
+    static List<JsonNode> withTemplate(Path copy, String template, String values)
+            throws IOException {
+        Helm helm = copyTo(copy);
+        Files.writeString(copy.resolve("templates/more.yaml"), template);
+        return render(helm, NEW_CLUSTER, values);
+    }
+
     private static Helm copyTo(Path copy) {
         return copyTo(copy, text -> text.replace("helm.sh/hook", "a/b"), "{}");
     }

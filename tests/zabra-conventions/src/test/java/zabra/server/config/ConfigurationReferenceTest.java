@@ -116,17 +116,19 @@ final class ConfigurationReferenceTest {
                         .filter(line -> !line.startsWith("#"))
                         .map(line -> line.substring(0, line.indexOf('=')))
                         .collect(Collectors.joining("|"));
-        List<Applied<?>> steps =
+        List<Applied<?>> rolledOut =
                 List.of(
                         TlsKeys.BOTH,
                         TlsKeys.SERVERS,
                         TlsKeys.SERVERS_BOTH,
                         QuorumSaslKeys.PROVES,
-                        QuorumSaslKeys.DEMANDS);
+                        QuorumSaslKeys.DEMANDS,
+                        AccessKeys.ENFORCE_AUTH,
+                        AccessKeys.ENFORCE_SCHEMES);
         for (Applied<?> key : KeyCatalog.applied()) {
             assertThat(key.names().key().matches(names))
                     .as(key.names().key())
-                    .isEqualTo(key.has(Trait.LIVE) && !steps.contains(key));
+                    .isEqualTo(key.has(Trait.LIVE) && !rolledOut.contains(key));
         }
     }
 }
