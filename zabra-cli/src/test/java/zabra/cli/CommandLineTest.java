@@ -174,7 +174,7 @@ final class CommandLineTest {
     @Test
     void aBadAuthFileIsNamed(@TempDir Path directory) throws IOException {
         Path typo = Files.writeString(directory.resolve("typo"), "digest:a:b\n\nhunter2\n");
-        Path binary = Files.write(directory.resolve("binary"), new byte[] {-1, -2});
+        Path binary = Files.write(directory.resolve("binary"), new byte[] {-1, -1});
         Map.of(typo, ": line 3 is not SCHEME:SECRET", binary, ": not UTF-8 text", directory, ": ")
                 .forEach((file, reason) ->
                         assertThat(Run.of("get", "--auth-file", file.toString(), "/a").err())

@@ -133,6 +133,55 @@ final class ReloadCommandTest {
         site.logIn("bob", "new").close();
     }
 
+    @Test
+    void aRemovedUserIsNamedAndStaysConnected() throws Exception {
+        start(1, JAAS);
+        try (ZabraClient alice = site.logIn("alice", "secret")) {
+            alice.sync("/").await();
+            assertThat(status()).doesNotContain("capacity-client");
+            site.writeJaas("user_bob=new", "", "");
+            assertExit(
+                    0,
+                    site.reload(""),
+                    "new users: bob",
+                    "removed users: alice",
+                    "alice is connected with the old login");
+            alice.get("/").await();
+            awaitText("(?s).*capacity-client-refused.*", this::status);
+            assertThat(status()).doesNotContain("alice");
+            assertExit(
+                    0,
+                    site.servers.runLocally("top --view capacity --once"),
+                    "whose user alice is removed");
+        }
+        assertThat(ReloadSite.eventually(() -> !status().contains("capacity-client"))).isTrue();
+    }
+
+    @Test
+    void theStatusNamesNoUserAndNoComment() throws Exception {
+        Path users = Files.createDirectory(home.resolve("users"));
+        site = new ReloadSite(home, 1);
+        site.writeJaas("user_alice=secret usersDirectory=\"" + users + "\"", "", "");
+        site.start(JAAS + "4lw.commands.whitelist=safe status.accept=tls-off,backup-none\t#hidden");
+        Files.writeString(users.resolve("carol"), "");
+        awaitText("(?s).*a password file in.*", () -> site.servers.ask(1, "safe"));
+        assertThat(site.servers.ask(1, "safe"))
+                .contains("\"accepted\":[\"tls-off\"]")
+                .doesNotContain("carol", "hidden");
+        assertExit(1, site.reload("", "--dry-run"), "carol must have one line");
+    }
+
+    @Test
+    void unknownEntriesAreNamed() throws Exception {
+        start(1, "");
+        Run run =
+                site.reload(
+                        "status.accept=backup-non,tls-off 4lw.commands.whitelist=mtnr,ruok,safe",
+                        "--yes");
+        assertExit(0, run, "\"backup-non\" is not", "\"mtnr\" is not");
+        assertThat(run.out().lines()).filteredOn(line -> line.contains("warning")).hasSize(2);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "client.portUnification=false, client.portUnification=true, TLS",
@@ -261,12 +310,12 @@ final class ReloadCommandTest {
                 1,
                 site.reload("maxClientCnxns=7 2:snapCount=x", "--all"),
                 "stops at server 2",
-                "after it: server 3");
+                "Reloaded: server 1. Not reloaded: server 2, server 3.");
         assertThat(conf(1)).contains("maxClientCnxns=7");
         assertThat(conf(3)).contains("maxClientCnxns=60");
         site.servers.stop(2);
         site.servers.stop(3);
-        assertExit(1, site.reload("", "--all"), "Server 2 has changed nothing");
+        assertExit(1, site.reload("", "--all"), "Server 2 has changed nothing", "without --all");
         assertExit(0, site.reload("4lw.commands.whitelist=ruok"));
         assertThat(site.servers.ask(1, "ruok")).isEqualTo("imok");
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import zabra.client.ClientException;
+import zabra.client.Login;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.server.ServerEnvironment;
@@ -113,6 +114,10 @@ final class ReloadSite implements AutoCloseable {
     }
 
     ZabraClient logIn(String user, String password) throws IOException {
+        return ZabraClient.to(servers.address(1)).login(login(user, password)).connect();
+    }
+
+    Login login(String user, String password) throws IOException {
         Path jaas =
                 Files.writeString(
                         home.resolve("client.conf"),
@@ -121,9 +126,7 @@ final class ReloadSite implements AutoCloseable {
                 Files.writeString(
                         home.resolve("client.properties"),
                         "java.security.auth.login.config=" + jaas);
-        return ZabraClient.to(servers.address(1))
-                .login(ClientSettings.read(null, file).login().orElseThrow())
-                .connect();
+        return ClientSettings.read(null, file).login().orElseThrow();
     }
 
     ZabraClient connectWithTls() throws IOException {

@@ -59,9 +59,12 @@ import zabra.server.ports.AuthProviders;
 import zabra.server.ports.ClientPorts;
 import zabra.server.ports.HttpPorts;
 import zabra.server.ports.LocalAccess;
+import zabra.server.reload.CertificateTrial;
 import zabra.server.reload.ClientShutOut;
+import zabra.server.reload.ConnectedClients;
 import zabra.server.reload.FileWatch;
 import zabra.server.reload.MemberProofs;
+import zabra.server.reload.Privileges;
 import zabra.server.reload.Reloader;
 import zabra.server.run.Fatal;
 import zabra.server.run.HeapMonitor;
@@ -110,6 +113,8 @@ public final class ZabraServer implements AutoCloseable {
     private final CapacityMonitor capacity;
     private final LiveServerStatus status;
     private final Optional<ClientRebalancer> rebalancer;
+    private final Certificates certificates;
+    private final ConnectedClients connected;
     private final Forecast forecast;
     private final OwnFacts facts;
     private final ChartSamples samples;
@@ -134,7 +139,7 @@ public final class ZabraServer implements AutoCloseable {
         this.events = events;
         this.parts = parts;
         Clock clock = environment.clock();
-        Certificates certificates = StartInputs.certificates(configured);
+        certificates = StartInputs.certificates(configured);
         parts.push(certificates);
         // Loading much data takes a while, and supervisors ask for health meanwhile.
         pages = new HttpPorts(configured, certificates, fatal);
@@ -181,6 +186,7 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
         capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
+        connected = newConnectedClients();
         forecast = newForecast(certificates);
         facts = new OwnFacts(settings, status, peer, events, disks, forecast, clock);
         status.connect(loops, listener, ports, capacity, facts::hiddenFaults);
@@ -340,14 +346,40 @@ public final class ZabraServer implements AutoCloseable {
                 Optional.ofNullable(member));
     }
 
+    private ConnectedClients newConnectedClients() {
+        return new ConnectedClients(
+                listener,
+                settings,
+                new Privileges(peer.connections()::administratorsOf),
+                capacity.clients());
+    }
+
+    /** Returns the trial of new certificate files, if the servers use TLS with each other. */
+    private Optional<CertificateTrial> followCertificates(ReportSource others) {
+        Optional<CertificateTrial> trial =
+                status.member()
+                        .filter(_ -> config.ensemble().orElseThrow().ports().tls().isPresent())
+                        .map(own ->
+                                new CertificateTrial(settings, member, own, others, certificates));
+        trial.ifPresent(CertificateTrial::start);
+        certificates.whenChanged(() -> {
+            connected.review();
+            trial.ifPresent(CertificateTrial::filesTaken);
+        });
+        return trial;
+    }
+
     private Reloader newReloader() {
         ReportSource others = dispatcher.membersFor(Caller.localUser());
+        Optional<CertificateTrial> trial = followCertificates(others);
         return new Reloader(
                 members.ownId(),
                 settings,
                 forecast,
-                status.member().map(own -> new MemberProofs(settings, member, peer, own, others)),
+                status.member()
+                        .map(own -> new MemberProofs(settings, member, peer, own, others, trial)),
                 new ClientShutOut(listener, pages, settings),
+                connected,
                 next -> PeerLimits.warnings(next, PeerLimits.heapBytes(environment)));
     }
 
@@ -434,6 +466,7 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(() -> stop.handOverAndDrain(peer, listener));
         openLocalAccess();
         ports.open(listener, peer.isServing());
+        ports.whenMoved(connected::review);
         config.ensemble().ifPresent(ensemble -> followMembers(ensemble, beans));
         forecast.start();
         parts.push(forecast);

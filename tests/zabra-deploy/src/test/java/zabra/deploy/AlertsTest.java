@@ -92,7 +92,9 @@ final class AlertsTest {
                         "watch_memory ZabraWatchMemoryNearlyFull",
                         "tree_memory ZabraTreeMemoryNearlyFull",
                         "disk ZabraDiskNearlyFull",
-                        "certificate ZabraCertificateExpiresSoon");
+                        "certificate ZabraCertificateExpiresSoon",
+                        "client_certificate ZabraClientCannotReconnect",
+                        "client_refused ZabraClientCannotReconnect");
         ObjectNode file = capacityTest("disk", "0.79+0x100", null);
         for (String line : alerts) {
             String[] words = line.split(" ", -1);

@@ -28,6 +28,7 @@ import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.server.config.ServerConfig;
 import zabra.server.operations.AdminException;
+import zabra.storage.EditedLines;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
@@ -277,8 +278,7 @@ public final class ConnectionOptions {
             throw new IOException(authFile + ": is a directory");
         }
         try {
-            // Some editors begin a file with a byte order mark.
-            String text = Files.readString(authFile).replaceFirst("^\\uFEFF", "");
+            String text = EditedLines.text(authFile);
             if (text.isBlank()) {
                 command.commandLine()
                         .getErr()

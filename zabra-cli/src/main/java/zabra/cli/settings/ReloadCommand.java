@@ -5,12 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.ShutdownHook;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
@@ -36,6 +37,8 @@ import zabra.tools.reload.ReloadText;
             "  zabra reload zoo.cfg --all"
         })
 public final class ReloadCommand extends Subcommand {
+    private static final String INTERRUPTED = "the reload was interrupted";
+
     @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
     @Option(
@@ -53,6 +56,9 @@ public final class ReloadCommand extends Subcommand {
             description = "Do not ask before a protection is lowered, or clients are shut out.")
     private boolean yes;
 
+    /** After Ctrl-C, two threads come to the end. */
+    private boolean ended;
+
     @Override
     protected int run() throws IOException, InterruptedException {
         connection.requireOneTarget();
@@ -60,15 +66,23 @@ public final class ReloadCommand extends Subcommand {
             throw report.usage("Name one server, or add --all");
         }
         return connection.administer(client -> {
-            int code = reload(client);
+            ReloadRun run = new ReloadRun(client, all);
+            int code;
+            try (var _ = new ShutdownHook(() -> interrupt(run))) {
+                code = reload(client, run);
+            }
             // The search has used the modes of the changed file, so its warnings would mislead.
             client.forgetMembers();
             return code;
         });
     }
 
-    private int reload(AdminClient client) throws IOException {
-        ReloadRun run = new ReloadRun(client, all);
+    private void interrupt(ReloadRun run) {
+        run.stop();
+        end(run, run.results(), Optional.of(INTERRUPTED));
+    }
+
+    private int reload(AdminClient client, ReloadRun run) throws IOException {
         List<Reload> checked = run.check();
         for (Reload plan : checked) {
             if (client.isLocal(plan.server())) {
@@ -83,11 +97,11 @@ public final class ReloadCommand extends Subcommand {
             checked.forEach(plan -> print(plan, true));
         }
         if (dryRun) {
-            return end(checked, List.of(), failure(checked));
+            return end(run, checked, failure(checked));
         }
         if (asks && !report.canAsk()) {
             return end(
-                    checked,
+                    run,
                     checked,
                     Optional.of(
                             "nothing was changed, because this needs a confirmation. Run zabra"
@@ -97,7 +111,13 @@ public final class ReloadCommand extends Subcommand {
             report.confirm();
         }
         List<Reload> results = run.reload(yes || asks, result -> print(result, false));
-        return end(results, checked.subList(results.size(), checked.size()), failure(results));
+        return end(
+                run,
+                results,
+                failure(results)
+                        .or(() ->
+                                Optional.of(INTERRUPTED)
+                                        .filter(_ -> results.size() < checked.size())));
     }
 
     /** The user may have edited a copy, which leads to the same server. */
@@ -116,11 +136,17 @@ public final class ReloadCommand extends Subcommand {
         }
     }
 
-    private static Optional<String> failure(List<Reload> results) {
+    private Optional<String> failure(List<Reload> results) {
         return results.stream()
                 .filter(each -> !ReloadRun.isDone(each))
                 .findFirst()
-                .map(each -> "the reload stops at server " + each.server());
+                .map(each ->
+                        "the reload stops at server "
+                                + each.server()
+                                + (all && !ReloadRun.hasAnswered(each)
+                                        ? ", which does not answer. Start that server, or run zabra"
+                                                + " reload without --all on each other machine"
+                                        : ""));
     }
 
     private void print(Reload result, boolean planned) {
@@ -129,25 +155,28 @@ public final class ReloadCommand extends Subcommand {
         }
     }
 
-    private int end(List<Reload> results, List<Reload> skipped, Optional<String> failure) {
-        List<Long> left = skipped.stream().map(Reload::server).toList();
-        boolean planned = dryRun || results.equals(skipped);
+    /**
+     * @param shown the plans or the results
+     */
+    private synchronized int end(ReloadRun run, List<Reload> shown, Optional<String> failure) {
+        if (ended) {
+            return 1;
+        }
+        ended = true;
+        List<Long> tried = run.results().stream().map(Reload::server).toList();
+        Stream<Long> skipped =
+                (all ? run.members().stream() : shown.stream().map(Reload::server))
+                        .filter(sid -> !dryRun && !tried.contains(sid));
         report.jsonResult(
                 failure.map(text -> Failure.of(new IOException(text)).json())
                         .orElseGet(JsonObject::new)
                         .put("dryRun", dryRun)
-                        .put("servers", results.stream().map(JsonRecords::write))
-                        .put("skipped", left));
-        failure.ifPresent(text ->
-                report.note(
-                        "zabra: "
-                                + text
-                                + (left.isEmpty() || planned
-                                        ? ""
-                                        : ". Not reloaded after it: "
-                                                + left.stream()
-                                                        .map(sid -> "server " + sid)
-                                                        .collect(Collectors.joining(", ")))));
+                        .put("servers", shown.stream().map(JsonRecords::write))
+                        .put("skipped", skipped.toList()));
+        failure.ifPresent(text -> report.note("zabra: " + text));
+        if (all && !dryRun && !report.isJson()) {
+            report.say(ReloadText.summary(run.members(), run.results()));
+        }
         return failure.isEmpty() ? 0 : 1;
     }
 }

@@ -2,7 +2,6 @@ package zabra.cli.shell;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
+import zabra.storage.EditedLines;
 
 /** Commands about the membership of the ensemble. */
 final class ConfigCommands {
@@ -133,7 +133,7 @@ final class ConfigCommands {
 
     private static String file(Path path) throws ShellException, IOException {
         List<String> servers = new ArrayList<>();
-        for (String line : Files.readAllLines(path)) {
+        for (String line : EditedLines.text(path).lines().toList()) {
             String entry = line.strip();
             if (entry.startsWith(SERVER)) {
                 servers.add(entry);

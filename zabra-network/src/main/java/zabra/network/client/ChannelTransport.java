@@ -16,13 +16,20 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import zabra.network.sasl.MechanismExchange;
 import zabra.network.sasl.SaslServers;
 import zabra.network.timer.ChannelTimer;
+import zabra.network.tls.ShownCertificate;
 import zabra.peer.port.SaslExchange;
 import zabra.peer.port.Transport;
 import zabra.protocol.Id;
 
-/** One channel as a connection's transport. All on the channel's event loop. */
+/**
+ * One channel as a connection's transport. All on the channel's event loop, except for {@link
+ * #credentials}.
+ */
 final class ChannelTransport implements Transport {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int FIRST_BYTES = 1024;
@@ -44,8 +51,9 @@ final class ChannelTransport implements Transport {
     private final String address;
     private final boolean secure;
     private final List<Id> proved;
-    private final SaslServers saslServers;
-    private SaslExchange sasl;
+    private final Optional<ShownCertificate> certificate;
+    private final Supplier<SaslServers> saslServers;
+    private volatile MechanismExchange sasl;
     private ByteBuf out;
     private boolean awaitsSocket;
 
@@ -53,14 +61,15 @@ final class ChannelTransport implements Transport {
      * @param written called when the socket has accepted what a flush left pending
      * @param secure whether TLS is between this and the socket
      * @param proved who the client is beside its address
-     * @param saslServers null where clients cannot log in by SASL
+     * @param saslServers gives null where clients cannot log in by SASL
      */
     ChannelTransport(
             Channel channel,
             Runnable written,
             boolean secure,
             List<Id> proved,
-            SaslServers saslServers) {
+            Optional<ShownCertificate> certificate,
+            Supplier<SaslServers> saslServers) {
         this.channel = channel;
         this.plainSocket =
                 !secure && channel instanceof UnixChannel unix && unix.fd() instanceof Socket socket
@@ -72,6 +81,7 @@ final class ChannelTransport implements Transport {
         this.host = remote.getAddress().getHostAddress();
         this.secure = secure;
         this.proved = proved;
+        this.certificate = certificate;
         this.saslServers = saslServers;
         this.address = remote.getAddress() + ":" + remote.getPort();
     }
@@ -211,10 +221,22 @@ final class ChannelTransport implements Transport {
 
     @Override
     public SaslExchange sasl() {
-        if (sasl == null && saslServers != null) {
-            sasl = saslServers.begin(address);
+        if (sasl == null && saslServers.get() != null) {
+            sasl = new MechanismExchange(saslServers, address);
         }
         return sasl;
+    }
+
+    /** Empty at the local socket. */
+    Optional<Credentials> credentials() {
+        MechanismExchange logins = sasl;
+        return channel.localAddress() instanceof InetSocketAddress own
+                ? Optional.of(
+                        new Credentials(
+                                own.getPort(),
+                                certificate,
+                                logins == null ? List.of() : logins.proofs()))
+                : Optional.empty();
     }
 
     @Override

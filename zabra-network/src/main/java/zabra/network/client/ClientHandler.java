@@ -13,11 +13,13 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.EventLoops.LoopContext;
+import zabra.network.tls.ShownCertificate;
 import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
 
@@ -35,6 +37,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     private final LoopContext loop;
     private final boolean secure;
     private final List<Id> proved;
+    private final Optional<ShownCertificate> certificate;
     private ChannelTransport transport;
     private ClientConnection connection;
     private ScheduledFuture<?> sessionlessTimeout;
@@ -50,11 +53,17 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
      * @param secure whether TLS is between this and the socket
      * @param proved who the client is beside its address
      */
-    ClientHandler(ClientListener listener, LoopContext loop, boolean secure, List<Id> proved) {
+    ClientHandler(
+            ClientListener listener,
+            LoopContext loop,
+            boolean secure,
+            List<Id> proved,
+            Optional<ShownCertificate> certificate) {
         this.listener = listener;
         this.loop = loop;
         this.secure = secure;
         this.proved = proved;
+        this.certificate = certificate;
     }
 
     @Override
@@ -65,7 +74,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                         () -> connection.onWritable(),
                         secure,
                         proved,
-                        listener.sasl());
+                        certificate,
+                        listener::sasl);
         connection = new ClientConnection(loop.lane(), transport);
         LimitedReads reads = ctx.channel().config().getRecvByteBufAllocator();
         reads.limitTo(connection::readBytesMax);

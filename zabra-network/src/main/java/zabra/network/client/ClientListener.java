@@ -13,7 +13,6 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import zabra.network.client.EventLoops.LoopContext;
 import zabra.network.sasl.SaslServers;
+import zabra.network.tls.ShownCertificate;
 import zabra.network.tls.TlsPort;
 import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
@@ -62,6 +62,15 @@ public final class ClientListener {
     private volatile boolean turningAway;
     private volatile Channel plain;
     private volatile Channel secure;
+    private volatile Observer observer = new Observer() {};
+
+    /** Hears of each connection, on its lane. */
+    public interface Observer {
+        default void opened(ClientConnection connection) {}
+
+        /** The connection has left {@link #connections}. */
+        default void closed(ClientConnection connection) {}
+    }
 
     /**
      * @param x509 says who a client with a certificate is
@@ -194,17 +203,25 @@ public final class ClientListener {
                                         accepted.metadata().defaultMaxMessagesPerRead()));
     }
 
-    private void serve(Channel accepted, boolean secure, Optional<X509Certificate> certificate) {
+    private void serve(Channel accepted, boolean secure, Optional<ShownCertificate> certificate) {
         List<Id> proved =
                 certificate
-                        .map(shown -> x509.identities(ClientCertificate.of(shown)))
+                        .map(shown -> x509.identities(ClientCertificate.of(shown.certificate())))
                         .orElse(List.of());
-        serve(accepted, secure, proved);
+        serve(accepted, secure, proved, certificate);
     }
 
     void serve(Channel accepted, boolean secure, List<Id> proved) {
+        serve(accepted, secure, proved, Optional.empty());
+    }
+
+    private void serve(
+            Channel accepted,
+            boolean secure,
+            List<Id> proved,
+            Optional<ShownCertificate> certificate) {
         LoopContext loop = loops.context(accepted.eventLoop());
-        accepted.pipeline().addLast(new ClientHandler(this, loop, secure, proved));
+        accepted.pipeline().addLast(new ClientHandler(this, loop, secure, proved, certificate));
     }
 
     /** As a plain socket says it, whichever transport it was. */
@@ -247,6 +264,24 @@ public final class ClientListener {
         return sasl != null && !sasl.isKerberos();
     }
 
+    /** Whether a SASL login with this password would succeed now. */
+    public boolean acceptsPassword(String user, String password) {
+        SaslServers logins = sasl;
+        return logins != null && logins.accepts(user, Optional.of(password));
+    }
+
+    /** Empty for the console, and for the server's own user. Any thread. */
+    public static Optional<Credentials> credentials(ClientConnection connection) {
+        return connection.transport() instanceof ChannelTransport socket
+                ? socket.credentials()
+                : Optional.empty();
+    }
+
+    /** Call it before a port opens. */
+    public void observe(Observer next) {
+        observer = next;
+    }
+
     SaslServers sasl() {
         return sasl;
     }
@@ -257,6 +292,7 @@ public final class ClientListener {
 
     void opened(ClientConnection connection, EventExecutor lane) {
         connections.put(connection, lane);
+        observer.opened(connection);
         if (finishing) {
             connection.finish();
         }
@@ -264,6 +300,7 @@ public final class ClientListener {
 
     void closed(ClientConnection connection) {
         connections.remove(connection);
+        observer.closed(connection);
         if (finishing && connections.isEmpty()) {
             finished.countDown();
         }

@@ -27,13 +27,13 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.tls.ShownCertificate;
 import zabra.tree.acl.ClientCertificate;
 
 /**
@@ -49,7 +49,7 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
     private final Map<String, HttpPage> pages;
     private final IdleTimeout timeout;
     private final boolean secure;
-    private final Optional<X509Certificate> certificate;
+    private final Optional<ShownCertificate> certificate;
     private boolean answering;
 
     /** Null where none is taken. */
@@ -69,7 +69,7 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
             Map<String, HttpPage> pages,
             IdleTimeout timeout,
             boolean secure,
-            Optional<X509Certificate> certificate) {
+            Optional<ShownCertificate> certificate) {
         this.pages = pages;
         this.timeout = timeout;
         this.secure = secure;
@@ -218,7 +218,9 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
                 headers,
                 remote.getAddress().getHostAddress(),
                 secure,
-                certificate.map(ClientCertificate::of),
+                certificate
+                        .filter(ShownCertificate::isTrusted)
+                        .map(shown -> ClientCertificate.of(shown.certificate())),
                 body == null ? InputStream.nullInputStream() : body);
     }
 

@@ -8,8 +8,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.tls.TlsDialer;
 import zabra.peer.network.Piece;
 import zabra.peer.network.Receiver;
 import zabra.peer.network.Wire;
@@ -53,6 +55,11 @@ final class NettyWire extends ChannelInboundHandlerAdapter implements Wire {
     @Override
     public String remoteHost() {
         return host;
+    }
+
+    @Override
+    public Optional<String> whyClosed() {
+        return TlsDialer.refusal(channel);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.netty.util.concurrent.Future;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import zabra.network.tls.TlsDialer;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.AuthPacket;
 import zabra.protocol.quorum.AuthPacket.Status;
@@ -217,8 +218,10 @@ final class ProvingHandler extends ChannelDuplexHandler {
         if (!accepted) {
             fail(
                     ctx,
-                    "it closed the connection; if it does not have quorum.auth.enableSasl=true yet,"
-                            + " set that there first");
+                    TlsDialer.refusal(ctx.channel())
+                            .orElse(
+                                    "it closed the connection; its log says why. A server without"
+                                            + " quorum.auth.enableSasl=true does that, too"));
         }
         ctx.fireChannelInactive();
     }

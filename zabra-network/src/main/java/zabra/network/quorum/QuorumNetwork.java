@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.sasl.QuorumLogins;
+import zabra.network.tls.TlsContext;
 import zabra.peer.ensemble.Contact;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
@@ -154,7 +155,20 @@ public final class QuorumNetwork {
      */
     public CompletableFuture<String> probe(
             long member, Optional<QuorumTlsOptions> modes, Optional<QuorumLogins> logins) {
-        QuorumTls triedTls = modes.map(tls::with).orElse(QuorumTls.OFF);
+        return probe(member, modes.map(tls::with).orElse(QuorumTls.OFF), logins);
+    }
+
+    /** The same with other certificates. */
+    public CompletableFuture<String> probe(
+            long member,
+            TlsContext certificates,
+            QuorumTlsOptions modes,
+            Optional<QuorumLogins> logins) {
+        return probe(member, tls.with(certificates, modes), logins);
+    }
+
+    private CompletableFuture<String> probe(
+            long member, QuorumTls triedTls, Optional<QuorumLogins> logins) {
         QuorumSasl triedSasl = logins.map(sasl::with).orElse(QuorumSasl.OFF);
         CompletableFuture<String> problem = new CompletableFuture<>();
         connections.probePorts(
@@ -163,6 +177,11 @@ public final class QuorumNetwork {
                 dialer(ServerPort.Kind.QUORUM, triedTls, triedSasl),
                 problem::complete);
         return problem;
+    }
+
+    /** Makes the servers that are no members prove again who they are. */
+    public void closeOutsiders() {
+        loop.execute(connections::closeOutsiders);
     }
 
     /** See {@link ServerConnections#admitOnlyListed}. */

@@ -57,6 +57,11 @@ public final class QuorumTls {
         return new QuorumTls(context, handshakes, options.calls(), options.accepts());
     }
 
+    /** A copy with other certificates, for a probe. Any thread. */
+    QuorumTls with(TlsContext other, QuorumTlsOptions options) {
+        return new QuorumTls(() -> other, handshakes, options.calls(), options.accepts());
+    }
+
     /** Changes the modes, and closes the connections that do not fit the new modes. */
     void change(QuorumTlsOptions options) {
         boolean switched = calls != options.calls();

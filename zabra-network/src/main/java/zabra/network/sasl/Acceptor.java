@@ -47,6 +47,11 @@ final class Acceptor {
         return kerberos != null || !passwords.isEmpty();
     }
 
+    /** Empty with Kerberos. */
+    Map<String, String> passwords() {
+        return passwords;
+    }
+
     boolean isKerberos() {
         return kerberos != null;
     }

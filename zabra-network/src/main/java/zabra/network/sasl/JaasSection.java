@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -99,11 +100,11 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
     }
 
     /** Passwords by user, from the options {@code usersDirectory} and {@code user_NAME}. */
-    Map<String, String> users() throws IOException {
+    Map<String, String> users(Consumer<String> warnings) throws IOException {
         Map<String, String> users = new HashMap<>();
         for (AppConfigurationEntry entry : entries) {
             if (entry.getOptions().get("usersDirectory") instanceof String directory) {
-                users.putAll(UsersDirectory.read(Path.of(directory)));
+                users.putAll(UsersDirectory.read(Path.of(directory), warnings));
             }
             entry.getOptions()
                     .forEach((key, value) -> {

@@ -1,22 +1,33 @@
 package zabra.network.sasl;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.security.sasl.SaslException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.port.SaslExchange;
 import zabra.protocol.Id;
 
-/** One client's exchange, by a mechanism of the JDK. One thread. */
-final class MechanismExchange implements SaslExchange {
+/** One client's exchange, by a mechanism of the JDK. One thread, except for {@link #proofs}. */
+public final class MechanismExchange implements SaslExchange {
     private static final Logger LOG = LoggerFactory.getLogger(MechanismExchange.class);
 
-    private final SaslServers servers;
+    private final Supplier<SaslServers> present;
     private final String remoteAddress;
     private Acceptor.Accepting exchange;
 
-    MechanismExchange(SaslServers servers, String remoteAddress) {
-        this.servers = servers;
+    /** The logins with which the running exchange has begun. */
+    private SaslServers servers;
+
+    private volatile List<SaslProof> proofs = List.of();
+
+    /**
+     * @param present asked for each login, because a reload may come after the client has connected
+     */
+    public MechanismExchange(Supplier<SaslServers> present, String remoteAddress) {
+        this.present = present;
         this.remoteAddress = remoteAddress;
     }
 
@@ -24,20 +35,55 @@ final class MechanismExchange implements SaslExchange {
     public Answer take(byte[] token) {
         try {
             if (exchange == null) {
+                servers = presentServers();
                 exchange = servers.acceptor().begin();
             }
             byte[] answer = exchange.answer(token);
             if (!exchange.isComplete()) {
                 return new Challenge(answer);
             }
-            List<Id> identities = servers.identities(exchange.proved());
+            List<Id> identities = admit(exchange.proved());
             end();
             LOG.info("{} logged in by SASL as {}", remoteAddress, identities.getFirst().id());
             return new Accepted(answer, identities);
         } catch (SaslException | RuntimeException e) {
             end();
-            return new Refused(LoginProblem.ofExchange(e), servers.toleratesFailures());
+            return new Refused(LoginProblem.ofExchange(e), toleratesFailures());
         }
+    }
+
+    private SaslServers presentServers() throws SaslException {
+        SaslServers now = present.get();
+        if (now == null) {
+            throw new SaslException("a reload has switched logins off");
+        }
+        return now;
+    }
+
+    private boolean toleratesFailures() {
+        SaslServers now = present.get();
+        return now != null && now.toleratesFailures();
+    }
+
+    /** A client decides how long an exchange takes, so a reload may have come in between. */
+    private List<Id> admit(String user) throws SaslException {
+        Optional<String> password = Optional.ofNullable(servers.acceptor().passwords().get(user));
+        SaslServers now = presentServers();
+        if (!now.accepts(user, password)) {
+            throw new SaslException("a reload has removed or changed the user");
+        }
+        List<Id> identities = now.identities(user);
+        proofs =
+                Stream.concat(
+                                proofs.stream().filter(earlier -> !earlier.user().equals(user)),
+                                Stream.of(new SaslProof(user, identities.getFirst(), password)))
+                        .toList();
+        return identities;
+    }
+
+    /** The last login of each user on this connection. */
+    public List<SaslProof> proofs() {
+        return proofs;
     }
 
     private void end() {
@@ -45,5 +91,6 @@ final class MechanismExchange implements SaslExchange {
             exchange.end();
             exchange = null;
         }
+        servers = null;
     }
 }

@@ -107,7 +107,7 @@ public final class QuorumLogins {
                 learner.isKerberos()
                         ? server.isKerberos()
                         : learner.option("password")
-                                .equals(server.users().get(learner.option("username")));
+                                .equals(server.users(_ -> {}).get(learner.option("username")));
         return accepted
                 ? Optional.empty()
                 : Optional.of(
@@ -150,6 +150,11 @@ public final class QuorumLogins {
                 .collect(Collectors.toSet());
     }
 
+    /** How the users differ with which other servers can log in. */
+    public UserChanges changesSince(QuorumLogins earlier) {
+        return UserChanges.between(earlier.acceptor.passwords(), acceptor.passwords());
+    }
+
     /** Whether both come from the same keys and sections. */
     public boolean isSameAs(QuorumLogins other) {
         return options.equals(other.options) && sections.equals(other.sections);
@@ -180,7 +185,7 @@ public final class QuorumLogins {
 
     private static Map<String, String> users(QuorumSaslOptions options, JaasSection section)
             throws IOException {
-        Map<String, String> users = section.users();
+        Map<String, String> users = section.users(LOG::warn);
         if (users.isEmpty()) {
             String problem = section.namesNoUser(options.jaasFile());
             if (options.demands()) {

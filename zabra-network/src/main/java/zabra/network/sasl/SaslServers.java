@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,13 +21,13 @@ public final class SaslServers {
     /** What clients of ZooKeeper expect in a DIGEST-MD5 challenge. */
     static final Acceptor.Digest DIGEST = new Acceptor.Digest("zookeeper", "zk-sasl-md5");
 
-    private static final String SUPER = "super";
-
     private final SaslOptions options;
     private final Acceptor acceptor;
     private final String defaultRealm;
+    private final List<String> warnings;
 
-    private SaslServers(SaslOptions options, Acceptor acceptor) {
+    private SaslServers(SaslOptions options, Acceptor acceptor, List<String> warnings) {
+        this.warnings = List.copyOf(warnings);
         this.options = options;
         this.acceptor = acceptor;
         this.defaultRealm = acceptor.isKerberos() ? defaultRealm() : "";
@@ -41,23 +42,21 @@ public final class SaslServers {
     public static SaslServers start(SaslOptions options) throws IOException {
         JaasSection section = JaasSection.read(options.jaasFile(), options.section());
         if (section == null) {
-            LOG.info(
-                    "{} has no section {}: clients cannot log in by SASL",
-                    options.jaasFile(),
-                    options.section());
+
             return null;
         }
         if (section.isKerberos()) {
-            return new SaslServers(options, Acceptor.byKerberos(section));
+            return new SaslServers(options, Acceptor.byKerberos(section), List.of());
         }
-        Map<String, String> users = new HashMap<>(section.users());
+        List<String> warnings = new ArrayList<>();
+        Map<String, String> users = new HashMap<>(section.users(warnings::add));
         if (!options.superPassword().isEmpty()) {
-            users.put(SUPER, options.superPassword());
+            users.put(SaslAuthProvider.SUPER_USER, options.superPassword());
         }
         if (users.isEmpty()) {
-            LOG.warn(section.namesNoUser(options.jaasFile()));
+            warnings.add(section.namesNoUser(options.jaasFile()));
         }
-        return new SaslServers(options, Acceptor.byPasswords(users, DIGEST));
+        return new SaslServers(options, Acceptor.byPasswords(users, DIGEST), warnings);
     }
 
     private static String defaultRealm() {
@@ -75,7 +74,32 @@ public final class SaslServers {
      * @param remoteAddress the client's, for the log
      */
     public SaslExchange begin(String remoteAddress) {
-        return new MechanismExchange(this, remoteAddress);
+        return new MechanismExchange(() -> this, remoteAddress);
+    }
+
+    /** The mistakes in the files, with which a server still works. They may name users. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /**
+     * Whether a login would succeed now. Only the KDC knows whether it still has a principal.
+     *
+     * @param password empty for a Kerberos ticket
+     */
+    public boolean accepts(String user, Optional<String> password) {
+        return password.isEmpty()
+                ? isKerberos()
+                : password.get().equals(acceptor.passwords().get(user));
+    }
+
+    /** An argument is empty if clients cannot log in. */
+    public static UserChanges changes(Optional<SaslServers> before, Optional<SaslServers> after) {
+        return UserChanges.between(passwords(before), passwords(after));
+    }
+
+    private static Map<String, String> passwords(Optional<SaslServers> logins) {
+        return logins.map(own -> own.acceptor.passwords()).orElse(Map.of());
     }
 
     /** False if this server uses Kerberos, and no KDC answered. */
@@ -102,7 +126,7 @@ public final class SaslServers {
     }
 
     /** The identities of a client that proved this name. */
-    List<Id> identities(String proved) {
+    public List<Id> identities(String proved) {
         String name = userName(PrincipalName.parse(proved), proved);
         List<Id> identities = new ArrayList<>();
         identities.add(new Id(SaslAuthProvider.SCHEME, name));

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -18,7 +19,7 @@ import zabra.network.timer.PeriodicTask;
 
 /**
  * The certificates of all ports. New files are loaded automatically, for new connections. If they
- * are invalid, the old ones stay, and the log says why. Thread-safe.
+ * are invalid or fail their {@link Trial}, the old ones stay, and the log says why. Thread-safe.
  */
 public final class Certificates implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
@@ -39,11 +40,34 @@ public final class Certificates implements AutoCloseable {
     private Set<String> complaints = Set.of();
     private Instant nextWarning = Instant.MIN;
 
+    private Runnable afterChange = () -> {};
+
+    /** Null unless new files must pass a trial. */
+    private volatile Guard guard;
+
+    /** Null unless the last trial has failed. */
+    private volatile Failed failed;
+
+    /** Tries new files before a port uses them. It may wait for the network. */
+    public interface Trial {
+        /** Why the port must keep its present files; empty if it may take the new ones. */
+        Optional<String> obstacle(TlsContext present, TlsContext next);
+    }
+
+    private record Guard(Followed port, Trial trial) {}
+
+    private record Failed(TlsFiles files, String obstacle) {}
+
+    private record Offer(TlsFiles files, TlsContext context) {}
+
     /** One port's files. */
     private static final class Followed {
         private final TlsOptions options;
         private volatile TlsFiles seen;
         private volatile TlsContext context;
+
+        /** The valid new files that are not in use yet; else null. */
+        private volatile Offer offer;
 
         Followed(TlsOptions options) throws TlsException {
             this.options = options;
@@ -51,15 +75,23 @@ public final class Certificates implements AutoCloseable {
             this.context = TlsContext.of(options, seen);
         }
 
-        /** Whether there were new files, which are in use now. */
-        boolean look() throws TlsException {
+        void look() throws TlsException {
             TlsFiles now = TlsFiles.read(options);
             if (now.isSameAs(seen)) {
-                return false;
+                offer = null;
+            } else if (offer == null || !now.isSameAs(offer.files)) {
+                offer = new Offer(now, TlsContext.of(options, now));
             }
-            context = TlsContext.of(options, now);
-            seen = now;
-            return true;
+        }
+
+        void takeOffer() {
+            context = offer.context;
+            seen = offer.files;
+            offer = null;
+        }
+
+        boolean sharesCertificateWith(Followed other) {
+            return options.keys().file().equals(other.options.keys().file());
         }
 
         /** The one that expires first. */
@@ -104,13 +136,35 @@ public final class Certificates implements AutoCloseable {
         return () -> followed.context;
     }
 
-    /** Fails as {@link #follow} would now. Files that are in use are not decoded again. */
+    /** New files of this port must pass the trial. Ports with the same certificate wait with it. */
+    public void tryFirst(TlsOptions port, Trial trial) {
+        guard = new Guard(all.get(port), trial);
+    }
+
+    /** The new files of a port, while they wait for their trial or have failed it. */
+    public Optional<TlsContext> waiting(TlsOptions port) {
+        return Optional.ofNullable(all.get(port).offer).map(Offer::context);
+    }
+
+    /** Sets what runs after a port has taken new files. */
+    public synchronized void whenChanged(Runnable action) {
+        afterChange = action;
+    }
+
+    /**
+     * Fails as {@link #follow} would now, and for files that have failed their trial, because a
+     * start would use them. Files that are in use are not decoded again.
+     */
     public void check(Collection<TlsOptions> ports) throws TlsException {
         for (TlsOptions options : ports) {
             TlsFiles now = TlsFiles.read(options);
             if (!all.containsKey(options) || !now.isSameAs(all.get(options).seen)) {
                 TlsContext.of(options, now);
             }
+        }
+        Failed last = failed;
+        if (last != null && TlsFiles.read(guard.port.options).isSameAs(last.files)) {
+            throw new TlsException(last.obstacle);
         }
     }
 
@@ -119,24 +173,49 @@ public final class Certificates implements AutoCloseable {
         // Ports often share their files: each fact is told once.
         Set<String> renewed = new LinkedHashSet<>();
         Set<String> wrong = new LinkedHashSet<>();
-        for (Followed port : all.values()) {
+        Guard own = guard;
+        // The guarded port reads last, so that it sees each change that another port has seen.
+        for (Followed port :
+                all.values().stream()
+                        .sorted(Comparator.comparing(each -> own != null && own.port.equals(each)))
+                        .toList()) {
             try {
-                if (port.look()) {
-                    renewed.add(describe(port.first()));
-                    nextWarning = Instant.MIN;
-                }
+                port.look();
             } catch (TlsException e) {
-                wrong.add(
-                        "Cannot use the new certificates, keeping the old ones ("
-                                + describe(port.first())
-                                + "): "
-                                + e.getMessage());
+                port.offer = null;
+                wrong.add(keepsOldFiles(port, e.getMessage()));
             }
+        }
+        failed =
+                own == null || own.port.offer == null
+                        ? null
+                        : own.trial
+                                .obstacle(own.port.context, own.port.offer.context)
+                                .map(obstacle -> new Failed(own.port.offer.files, obstacle))
+                                .orElse(null);
+        for (Followed port : all.values()) {
+            if (failed != null && port.sharesCertificateWith(own.port)) {
+                wrong.add(keepsOldFiles(port, failed.obstacle));
+            } else if (port.offer != null) {
+                port.takeOffer();
+                renewed.add(describe(port.first()));
+                nextWarning = Instant.MIN;
+            }
+        }
+        if (!renewed.isEmpty()) {
+            afterChange.run();
         }
         renewed.forEach(each -> LOG.info("New connections use the renewed certificate {}", each));
         wrong.stream().filter(each -> !complaints.contains(each)).forEach(LOG::error);
         complaints = wrong;
         warnOfExpiry();
+    }
+
+    private static String keepsOldFiles(Followed port, String why) {
+        return "Cannot use the new certificates, keeping the old ones ("
+                + describe(port.first())
+                + "): "
+                + why;
     }
 
     /** The certificates that the ports present now, with those of their chains. */

@@ -55,6 +55,12 @@ record Refusal(Kind kind, String text) {
                         + caller.againstTooMany());
     }
 
+    static Refusal authorityRemoved() {
+        return new Refusal(
+                Kind.UNKNOWN_AUTHORITY,
+                "the authority of its certificate was removed during its handshake");
+    }
+
     static Refusal tooSlow(int millis) {
         return new Refusal(
                 Kind.TOO_SLOW,

@@ -3,7 +3,7 @@ package zabra.network.tls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import zabra.storage.EditedLines;
 
 /**
  * What a store's file held at one moment, and the password that belonged to it: both are renewed,
@@ -44,7 +45,12 @@ final class StoreContent {
         if (options.passwordFile().isPresent()) {
             Path file = options.passwordFile().get();
             byte[] text = read(options, file, "its password file " + file);
-            password = new String(text, StandardCharsets.UTF_8).lines().findFirst().orElse("");
+            try {
+                password = EditedLines.text(text).lines().findFirst().orElse("");
+            } catch (CharacterCodingException e) {
+                throw new TlsException(
+                        options + ": its password file " + file + " is not UTF-8 text", e);
+            }
         }
         return new StoreContent(
                 options, read(options, options.file(), "it"), password.toCharArray());

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.PublicKey;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.Certificate;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
@@ -34,6 +36,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +59,7 @@ public final class TlsContext {
     private final List<String> cipherSuites;
     private final Direction incoming;
     private final Direction outgoing;
+    private final Set<PublicKey> authorities;
 
     /** Empty if the JDK serves incoming connections. */
     private final Optional<BoringSsl> boringSsl;
@@ -78,6 +82,10 @@ public final class TlsContext {
         this.cipherSuites = cipherSuites(options, incoming.context);
         this.incoming = incoming;
         this.outgoing = outgoing;
+        this.authorities =
+                Stream.of(incoming.trust.getAcceptedIssuers())
+                        .map(X509Certificate::getPublicKey)
+                        .collect(Collectors.toUnmodifiableSet());
         this.boringSsl =
                 options.provider() == TlsOptions.Provider.BORING_SSL
                         ? boringSsl(options, incoming, nanos)
@@ -276,6 +284,30 @@ public final class TlsContext {
         return this;
     }
 
+    /** The keys of the authorities whose callers are accepted. */
+    public Set<PublicKey> authorities() {
+        return authorities;
+    }
+
+    boolean trustsCaller(X509Certificate[] chain) {
+        try {
+            incoming.trust.checkClientTrusted(chain, "UNKNOWN");
+            return true;
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    /** The authority above the certificate that callers see. */
+    X500Principal ownAuthority() {
+        return incoming.certificates.getLast().getIssuerX500Principal();
+    }
+
+    /** The certificate that this server shows when it connects. */
+    X509Certificate callerCertificate() {
+        return outgoing.certificates.getFirst();
+    }
+
     /** Whether BoringSSL serves incoming connections. */
     public boolean usesBoringSsl() {
         return boringSsl.isPresent();
@@ -304,32 +336,42 @@ public final class TlsContext {
      * @param hosts by which they connect to this server
      */
     public List<String> faults(Collection<String> hosts) {
-        List<String> faults = new ArrayList<>();
+        return Stream.concat(nameFaults(hosts).stream(), trustFault().stream()).toList();
+    }
+
+    /** The {@link #faults} of the names in the certificate. */
+    public List<String> nameFaults(Collection<String> hosts) {
         X509Certificate own = incoming.certificates.getFirst();
-        String which =
-                options.keys() + ": the certificate " + own.getSubjectX500Principal().getName();
-        for (String host : hosts) {
-            if (!CertificateNames.hasHostOrAddress(own, host)) {
-                faults.add(
-                        which
+        return hosts.stream()
+                .filter(host -> !CertificateNames.hasHostOrAddress(own, host))
+                .map(host ->
+                        ownCertificate()
                                 + " is for "
                                 + CertificateNames.of(own)
                                 + ", not for "
                                 + host
-                                + ", the name that others use to connect to this server");
-            }
-        }
+                                + ", the name that others use to connect to this server")
+                .toList();
+    }
+
+    /** Why servers with the same trust store would refuse this one; empty if they would not. */
+    public Optional<String> trustFault() {
         try {
             outgoing.trust.checkServerTrusted(incoming.chain(), "UNKNOWN");
-            clientFault().ifPresent(faults::add);
+            return clientFault();
         } catch (CertificateException e) {
-            faults.add(
-                    which
+            return Optional.of(
+                    ownCertificate()
                             + " is not trusted by this server's own trust store, and servers with"
                             + " the same trust store will reject it: "
                             + e.getMessage());
         }
-        return faults;
+    }
+
+    private String ownCertificate() {
+        return options.keys()
+                + ": the certificate "
+                + incoming.certificates.getFirst().getSubjectX500Principal().getName();
     }
 
     /**

@@ -11,7 +11,9 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +60,7 @@ public final class TlsPort {
          *
          * @param certificate the client's verified certificate; empty if it sent none
          */
-        void serve(Channel channel, boolean secure, Optional<X509Certificate> certificate);
+        void serve(Channel channel, boolean secure, Optional<ShownCertificate> certificate);
     }
 
     /**
@@ -87,7 +89,10 @@ public final class TlsPort {
         private final Arrivals arrivals;
         private ChannelHandlerContext ctx;
         private Future<?> deadline;
-        private boolean handshaking;
+
+        /** Null until the handshake begins. */
+        private TlsContext accepting;
+
         private boolean done;
         private boolean readWanted;
         private volatile boolean working;
@@ -123,7 +128,7 @@ public final class TlsPort {
             ByteBuf bytes = (ByteBuf) message;
             if (done || !bytes.isReadable()) {
                 bytes.release();
-            } else if (handshaking) {
+            } else if (accepting != null) {
                 ctx.fireChannelRead(bytes);
             } else if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
                 handshake();
@@ -146,15 +151,12 @@ public final class TlsPort {
         }
 
         private void handshake() {
-            handshaking = true;
+            accepting = context.get();
             InetSocketAddress client = (InetSocketAddress) ctx.channel().remoteAddress();
             SslHandler tls =
                     new SslHandler(
-                            TlsPort.this
-                                    .context
-                                    .get()
-                                    .serverEngine(
-                                            client.getAddress().getHostAddress(), client.getPort()),
+                            accepting.serverEngine(
+                                    client.getAddress().getHostAddress(), client.getPort()),
                             false,
                             this::work);
             tls.setHandshakeTimeoutMillis(0);
@@ -218,8 +220,16 @@ public final class TlsPort {
         }
 
         private void succeeded(SslHandler tls) {
+            Optional<ShownCertificate> shown =
+                    chain(tls.engine().getSession())
+                            .map(chain -> new ShownCertificate(chain, accepting, context));
+            // A client decides how long its handshake takes.
+            if (shown.filter(own -> !own.isTrusted()).isPresent()) {
+                refuse(Refusal.authorityRemoved());
+                return;
+            }
             leave();
-            arrivals.serve(ctx.channel(), true, certificate(tls.engine().getSession()));
+            arrivals.serve(ctx.channel(), true, shown);
             ctx.channel().config().setAutoRead(true);
             ctx.pipeline().remove(this);
         }
@@ -289,9 +299,10 @@ public final class TlsPort {
         }
     }
 
-    private static Optional<X509Certificate> certificate(SSLSession session) {
+    private static Optional<X509Certificate[]> chain(SSLSession session) {
         try {
-            return Optional.of((X509Certificate) session.getPeerCertificates()[0]);
+            Certificate[] chain = session.getPeerCertificates();
+            return Optional.of(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
         } catch (SSLPeerUnverifiedException e) {
             return Optional.empty();
         }

@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +65,9 @@ final class ChannelTransportTest {
         client.setSoTimeout(60_000);
         new EmbeddedChannel(new ConnectionLimits(ConnectionOptions.DEFAULT, 1))
                 .writeInbound(channel);
-        transport = new ChannelTransport(channel, () -> {}, false, List.of(), null);
+        transport =
+                new ChannelTransport(
+                        channel, () -> {}, false, List.of(), Optional.empty(), () -> null);
     }
 
     @AfterEach

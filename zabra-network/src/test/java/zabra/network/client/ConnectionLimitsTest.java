@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import zabra.peer.ConnectionThrottle;
 
@@ -74,7 +75,8 @@ final class ConnectionLimitsTest {
     }
 
     private static ChannelTransport transport(Accepted accepted) {
-        return new ChannelTransport(accepted, () -> {}, false, List.of(), null);
+        return new ChannelTransport(
+                accepted, () -> {}, false, List.of(), Optional.empty(), () -> null);
     }
 
     private static void serveAndClose(Accepted accepted) throws Exception {

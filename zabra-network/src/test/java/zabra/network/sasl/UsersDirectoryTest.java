@@ -4,24 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class UsersDirectoryTest {
     @TempDir Path directory;
+    private final List<String> warnings = new ArrayList<>();
 
     private Map<String, String> users(Path named) throws IOException {
         Path jaas = directory.resolve(".jaas.conf");
         Files.writeString(
                 jaas,
                 "Server { a.B required user_bob=\"his\" usersDirectory=\"" + named + "\"; };");
-        return JaasSection.read(jaas, "Server").users();
+        return JaasSection.read(jaas, "Server").users(warnings::add);
     }
 
     @ParameterizedTest
@@ -33,6 +38,7 @@ final class UsersDirectoryTest {
                 directory.resolve("alice"),
                 Files.writeString(data.resolve("alice"), password + end));
         assertThat(users(directory)).isEqualTo(Map.of("alice", password, "bob", "his"));
+        assertThat(warnings).singleElement().asString().contains("ends with a space");
     }
 
     @ParameterizedTest
@@ -43,6 +49,25 @@ final class UsersDirectoryTest {
                 .isThrownBy(() -> users(directory))
                 .withMessageContaining("alice must")
                 .withMessageNotContaining("hidden");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-8, false"})
+    void aFileIsReadAsEditorsSaveIt(String charset, boolean mark) throws IOException {
+        Files.writeString(
+                directory.resolve("alice"),
+                (mark ? "\uFEFF" : "\n") + "hers\r\n\r\n",
+                Charset.forName(charset));
+        assertThat(users(directory)).containsEntry("alice", "hers");
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alice~", "#alice#", "alice.bak", "alice.dpkg-old"})
+    void aCopyMakesNoUser(String name) throws IOException {
+        Files.writeString(directory.resolve(name), "hers");
+        assertThat(users(directory)).containsOnlyKeys("bob");
+        assertThat(warnings).singleElement().asString().contains(name);
     }
 
     @Test

@@ -136,6 +136,10 @@ public final class ClientConnection implements ClientHandle.Connection {
         ephemerals.forEach(path -> access.holds(path, Need.CREATE_EPHEMERAL, connected));
     }
 
+    public Transport transport() {
+        return transport;
+    }
+
     public ConnectionStats stats() {
         return stats;
     }

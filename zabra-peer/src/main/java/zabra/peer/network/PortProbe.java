@@ -102,7 +102,7 @@ final class PortProbe implements Dialer.Outcome {
 
         @Override
         public void closed() {
-            report("the connection was closed without an answer");
+            report(wire.whyClosed().orElse("the connection was closed without an answer"));
         }
 
         private void report(String problem) {

@@ -1,5 +1,7 @@
 package zabra.peer.network;
 
+import java.util.Optional;
+
 /**
  * A connection to another server; in production a socket. {@code toString} returns the remote
  * address and port. Loop only.
@@ -7,6 +9,11 @@ package zabra.peer.network;
 public interface Wire {
     /** The address of the other machine; empty if it is not known. */
     String remoteHost();
+
+    /** Why the other server has closed the connection; empty if that is not known. */
+    default Optional<String> whyClosed() {
+        return Optional.empty();
+    }
 
     /** Passes all input to {@code receiver} from now on. At most once; nothing is read before. */
     void receive(Receiver receiver);

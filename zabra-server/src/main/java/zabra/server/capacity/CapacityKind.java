@@ -81,8 +81,22 @@ public enum CapacityKind {
             "seconds",
             "The certificate %s,",
             "A certificate",
-            "has used %d %% of the time in which to renew it",
-            FindingKind.CAPACITY_CERTIFICATE);
+            "ends in %s",
+            FindingKind.CAPACITY_CERTIFICATE),
+    CLIENT_CERTIFICATE(
+            "clientCertificate",
+            "seconds",
+            "The certificate %s,",
+            "The certificate of a connected client",
+            "ends in %s",
+            FindingKind.CAPACITY_CLIENT_CERTIFICATE),
+    CLIENT_REFUSED(
+            "clientRefused",
+            "connections",
+            "The %s,",
+            "A connected client",
+            "may be unable to connect again",
+            FindingKind.CAPACITY_CLIENT_REFUSED);
 
     final String id;
     final String unit;
@@ -93,7 +107,7 @@ public enum CapacityKind {
     /** Begins a sentence for those who may not know the subject. */
     final String unnamed;
 
-    /** Ends the sentence, and has a place for the percentage. */
+    /** Ends the sentence, and has a place for the percentage, or for the time that is left. */
     final String predicate;
 
     private final FindingKind finding;
@@ -141,8 +155,21 @@ public enum CapacityKind {
                     WATCH_MEMORY,
                     TREE_MEMORY,
                     DISK,
-                    CERTIFICATE ->
+                    CERTIFICATE,
+                    CLIENT_CERTIFICATE,
+                    CLIENT_REFUSED ->
                     false;
         };
+    }
+
+    boolean measuresTime() {
+        return this == CERTIFICATE || this == CLIENT_CERTIFICATE;
+    }
+
+    /** How many subjects a report names. */
+    int listedMax() {
+        return this == CLIENT_CERTIFICATE || this == CLIENT_REFUSED
+                ? Usage.CLIENTS_LISTED_MAX
+                : Usage.LISTED_MAX;
     }
 }

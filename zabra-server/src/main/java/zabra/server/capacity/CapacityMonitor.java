@@ -24,6 +24,7 @@ public final class CapacityMonitor implements AutoCloseable {
     private final Peer peer;
     private final SessionCapacity sessions;
     private final Certificates certificates;
+    private final ClientCapacity clients;
     private final Clock clock;
     private final PeriodicTask timer = new PeriodicTask("zabra-capacity");
     private volatile List<Usage> disks;
@@ -42,7 +43,13 @@ public final class CapacityMonitor implements AutoCloseable {
         this.certificates = certificates;
         this.clock = clock;
         sessions = new SessionCapacity(peer, listener);
+        clients = new ClientCapacity(listener);
+        listener.observe(clients);
         disks = DiskCapacity.measure(config.get().dirs());
+    }
+
+    public ClientCapacity clients() {
+        return clients;
     }
 
     public void start() {
@@ -66,7 +73,16 @@ public final class CapacityMonitor implements AutoCloseable {
         all.add(TreeCapacity.memory(budget.storedBytes(), budget.limits().storedBytesMax()));
         all.addAll(sessions.measure(requestBytesMax));
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
-        certificates.inUse().forEach(each -> all.add(CertificateCapacity.measure(each, now)));
+        certificates
+                .inUse()
+                .forEach(each ->
+                        all.add(
+                                CertificateCapacity.measure(
+                                        CapacityKind.CERTIFICATE,
+                                        Certificates.describe(each),
+                                        each,
+                                        now)));
+        all.addAll(clients.measure(now));
         return new CapacityReport(all);
     }
 

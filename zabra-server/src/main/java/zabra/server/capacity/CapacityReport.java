@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import zabra.server.monitoring.CapacityWarning;
 import zabra.server.reports.Reports;
@@ -24,12 +25,13 @@ public final class CapacityReport {
 
     /** For administrators only, because it names paths and sessions. */
     public Reports.Capacity table() {
-        return new Reports.Capacity(firstOfEachKind(Usage.LISTED_MAX).map(Usage::row).toList());
+        return new Reports.Capacity(
+                firstOfEachKind(CapacityKind::listedMax).map(Usage::row).toList());
     }
 
     /** At most one of each kind, the fullest first. */
     public List<CapacityWarning> warnings() {
-        return firstOfEachKind(1).filter(Usage::isWarning).map(Usage::withoutSubject).toList();
+        return firstOfEachKind(_ -> 1).filter(Usage::isWarning).map(Usage::withoutSubject).toList();
     }
 
     /** The {@link #warnings} as rows of the table, for everybody. */
@@ -60,9 +62,9 @@ public final class CapacityReport {
         return shares;
     }
 
-    private Stream<Usage> firstOfEachKind(int count) {
+    private Stream<Usage> firstOfEachKind(ToIntFunction<CapacityKind> count) {
         return Stream.of(CapacityKind.values())
-                .flatMap(kind -> of(kind).limit(count))
+                .flatMap(kind -> of(kind).limit(count.applyAsInt(kind)))
                 .sorted(FULLEST_FIRST);
     }
 

@@ -15,17 +15,31 @@ final class CertificateCapacity {
 
     private CertificateCapacity() {}
 
-    static Usage measure(X509Certificate certificate, Instant now) {
+    static Usage measure(CapacityKind kind, String name, X509Certificate certificate, Instant now) {
         return measure(
-                Certificates.describe(certificate),
+                kind,
+                name,
                 certificate.getNotBefore().toInstant(),
                 certificate.getNotAfter().toInstant(),
                 now);
     }
 
-    static Usage measure(String name, Instant start, Instant end, Instant now) {
-        long limit = Math.clamp(Duration.between(start, end).toSeconds(), 1, RENEWAL_SECONDS_MAX);
-        long used = Math.max(0, limit - Duration.between(now, end).toSeconds());
-        return new Usage(CapacityKind.CERTIFICATE, name, used, limit);
+    static Usage measure(CapacityKind kind, String name, Instant start, Instant end, Instant now) {
+        long limit = renewalSeconds(start, end);
+        return new Usage(
+                kind, name, Math.max(0, limit - Duration.between(now, end).toSeconds()), limit);
+    }
+
+    /** From when on {@link #measure} gives a warning. */
+    static Instant warningTime(X509Certificate certificate) {
+        Instant end = certificate.getNotAfter().toInstant();
+        return end.minusSeconds(
+                Math.round(
+                        renewalSeconds(certificate.getNotBefore().toInstant(), end)
+                                * (1 - Usage.WARNING_SHARE)));
+    }
+
+    private static long renewalSeconds(Instant start, Instant end) {
+        return Math.clamp(Duration.between(start, end).toSeconds(), 1, RENEWAL_SECONDS_MAX);
     }
 }

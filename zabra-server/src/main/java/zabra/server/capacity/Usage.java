@@ -19,6 +19,9 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
     /** Reports have so many subjects of each kind. */
     static final int LISTED_MAX = 5;
 
+    /** Each of these clients needs somebody to act. */
+    static final int CLIENTS_LISTED_MAX = 100;
+
     private static final int SUBJECT_CHARS_MAX = 1000;
 
     public Usage {
@@ -45,23 +48,22 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
     }
 
     private String sentence(String start) {
-        return limit == 0
-                ? start + " cannot be measured."
-                : start
-                        + " "
-                        + String.format(Locale.ROOT, kind.predicate, (long) (100.0 * used / limit))
-                        + ".";
+        if (limit == 0) {
+            return start + " cannot be measured.";
+        }
+        if (kind.measuresTime() && (used == 0 || used >= limit)) {
+            return start + (used == 0 ? " needs no renewal yet." : " has expired.");
+        }
+        Object amount =
+                kind.measuresTime()
+                        ? Finding.duration((limit - used) * 1000)
+                        : (long) (100.0 * used / limit);
+        return start + " " + String.format(Locale.ROOT, kind.predicate, amount) + ".";
     }
 
     CapacityWarning withoutSubject() {
-        String message = sentence(kind.unnamed);
-        if (kind == CapacityKind.CERTIFICATE) {
-            message +=
-                    used < limit
-                            ? " It ends in " + Finding.duration((limit - used) * 1000) + "."
-                            : " It has expired.";
-        }
-        return new CapacityWarning(kind.id, share(), message, kind.advice(), kind.isReplicated());
+        return new CapacityWarning(
+                kind.id, share(), sentence(kind.unnamed), kind.advice(), kind.isReplicated());
     }
 
     Reports.Usage row() {

@@ -160,7 +160,9 @@ public final class OwnFacts {
                         config.get().ensemble().map(own -> own.self().toString()).orElse("")),
                 found.stream().map(OwnFinding::of).toList(),
                 seen.isPresent() && ofTree.isPresent(),
-                config.get().monitor().accepted());
+                config.get().monitor().accepted().stream()
+                        .filter(id -> FindingKind.of(id).isPresent())
+                        .toList());
     }
 
     private ServerFacts.Ports ports() {

@@ -71,8 +71,9 @@ final class LoginApi {
     UserSession user(LocalConnection.Client client, String token) throws ApiException {
         Matcher parts = TOKEN.matcher(token);
         UserSession user = logins.find(client, parts.matches() ? parts.group(2) : token);
-        if (user.hasPassword()
-                && SuperUsers.of(config.get().auth()).hasRemoved(user.identities())) {
+        if (user.hasOutdatedPassword()
+                || (user.hasPassword()
+                        && SuperUsers.of(config.get().auth()).hasRemoved(user.identities()))) {
             logins.logOut(user);
             throw Logins.ended();
         }

@@ -75,6 +75,13 @@ final class UserSession {
         return password.isPresent() && !password.get().sasl();
     }
 
+    /** Whether a reload has removed the user, or has changed the password. */
+    boolean hasOutdatedPassword() {
+        return password.filter(
+                        own -> own.sasl() && !listener.acceptsPassword(own.user(), own.secret()))
+                .isPresent();
+    }
+
     /** 0 while no session is open. */
     long sessionId() {
         return session.sessionId();

@@ -141,6 +141,20 @@ public final class EnsembleMember {
         return network.probe(sid, tls, withHosts(logins));
     }
 
+    /** The same with other certificates. */
+    public CompletableFuture<String> probe(
+            long sid,
+            TlsContext certificates,
+            QuorumTlsOptions tls,
+            Optional<QuorumLogins> logins) {
+        return network.probe(sid, certificates, tls, withHosts(logins));
+    }
+
+    /** See {@link QuorumNetwork#closeOutsiders}. */
+    public void closeOutsiders() {
+        network.closeOutsiders();
+    }
+
     /** How often this server has begun to serve under a leader. */
     public long joinCount() {
         return joins.get();

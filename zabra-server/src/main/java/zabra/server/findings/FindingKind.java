@@ -266,6 +266,22 @@ public enum FindingKind {
             StopRule.NONE,
             "a certificate ends soon. An expired certificate is critical",
             "Renew it. The server loads the new files without a restart."),
+    CAPACITY_CLIENT_CERTIFICATE(
+            "capacity-client-certificate",
+            Scope.STATUS,
+            Severity.WARNING,
+            StopRule.NONE,
+            "the certificate of a connected client [ends soon](security.md#renewal), or has ended",
+            "Renew it, and let the client connect with the new certificate. Otherwise the next"
+                    + " failover ends its session."),
+    CAPACITY_CLIENT_REFUSED(
+            "capacity-client-refused",
+            Scope.STATUS,
+            Severity.WARNING,
+            StopRule.NONE,
+            "a connected client may be unable to connect again as it did",
+            "Its authority, its user or its way of connecting is out of date. Update the client, or"
+                    + " shut it out with zabra session disconnect."),
     SAVED_COPY(
             "saved-copy",
             Scope.STATUS,

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.sasl.QuorumLogins;
+import zabra.network.sasl.UsersDirectory;
 import zabra.network.tls.Certificates;
 import zabra.server.config.ConfigChange;
 import zabra.server.config.ConfigException;
@@ -110,8 +111,8 @@ public final class NextStart {
             return tryStart();
         } catch (ConfigException e) {
             String place = place(e);
-            if (place.contains("myid file")
-                    && !place.contains(running.dirs().data().resolve("myid").toString())) {
+            if (e.kind() == ConfigException.Kind.MYID_MISSING
+                    && Files.exists(running.dirs().data().resolve("myid"))) {
                 return fails(
                         "the configuration moves dataDir, but the files are in "
                                 + running.dirs().data(),
@@ -202,7 +203,7 @@ public final class NextStart {
     /** A new line may need a new flag, such as the JAAS file, which only the next process reads. */
     private Finding unknownIfFlagsChanged(ConfigException refusal) throws ConfigException {
         String place = place(refusal);
-        if (changedEnvironment().isEmpty() || place.contains("myid")) {
+        if (changedEnvironment().isEmpty() || refusal.kind() != ConfigException.Kind.SETTING) {
             throw refusal;
         }
         return Findings.restartUnknown(
@@ -342,7 +343,12 @@ public final class NextStart {
                                                 "servers with the same logins would refuse it. "
                                                         + problem));
             } catch (StartException e) {
-                loginFailure = Optional.of(e);
+                // Strangers may see a finding.
+                loginFailure =
+                        Optional.of(
+                                e.getCause() instanceof UsersDirectory.WrongFileException wrong
+                                        ? new IOException(wrong.withoutUser())
+                                        : e);
             }
         }
         if (loginFailure.isPresent()) {

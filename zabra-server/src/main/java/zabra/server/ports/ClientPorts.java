@@ -26,6 +26,7 @@ public final class ClientPorts {
     private volatile TlsConfig tls;
     private final Certificates certificates;
     private final Handshakes handshakes;
+    private volatile Runnable afterMove = () -> {};
 
     /** Opens no port. */
     public ClientPorts(ClientPortOptions plain, TlsConfig tls, Certificates certificates) {
@@ -108,6 +109,12 @@ public final class ClientPorts {
             listener.start(port);
         }
         LOG.info("Serving clients on port {}{}", address.port(), secure ? " by TLS" : "");
+        afterMove.run();
+    }
+
+    /** Sets what runs after each {@link #move}. */
+    public void whenMoved(Runnable action) {
+        afterMove = action;
     }
 
     /** Changes whether a client port that has TLS also accepts plain text. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import zabra.network.sasl.KerberosRefusedException;
 import zabra.network.sasl.QuorumLogins;
 import zabra.network.sasl.QuorumSaslOptions;
@@ -79,6 +80,23 @@ public record ServerLogins(
                 servers.filter(own -> own.isSameAs(fresh.servers.orElseThrow()))
                         .or(() -> fresh.servers),
                 fresh.files);
+    }
+
+    /**
+     * Tells what an operator should know about the logins of clients, when a server begins to use
+     * them.
+     */
+    public void describe(ServerConfig config, Consumer<String> notes, Consumer<String> warnings) {
+        clients.ifPresent(own -> own.warnings().forEach(warnings));
+        config.auth()
+                .sasl()
+                .filter(_ -> clients.isEmpty())
+                .ifPresent(options ->
+                        notes.accept(
+                                options.jaasFile()
+                                        + " has no section "
+                                        + options.section()
+                                        + ": clients cannot log in by SASL"));
     }
 
     /** False if this server uses Kerberos, and no KDC answered. */

@@ -19,7 +19,6 @@ import zabra.network.client.RecentClients.Client;
 import zabra.peer.connection.ClientConnection;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.config.SuperUsers;
 import zabra.server.findings.Finding;
 import zabra.server.ports.HttpPorts;
 
@@ -81,7 +80,7 @@ public record ClientShutOut(
         return client.host() + " " + use + " without " + lack + ", and will be refused.";
     }
 
-    private static Optional<String> lack(Client client, ServerConfig config) {
+    static Optional<String> lack(Client client, ServerConfig config) {
         if (!client.secure() && !config.tls().clientPort().takesPlain()) {
             return Optional.of("TLS");
         }
@@ -94,8 +93,8 @@ public record ClientShutOut(
     }
 
     /**
-     * Disconnects plain clients and former super users. A client without a required login is
-     * refused at its next request or ping.
+     * Disconnects plain clients. A client without a required login is refused at its next request
+     * or ping.
      */
     void disconnect() {
         outdated().forEach(listener::finish);
@@ -105,12 +104,8 @@ public record ClientShutOut(
     }
 
     private Stream<ClientConnection> outdated() {
-        ServerConfig config = present.get();
-        SuperUsers superUsers = SuperUsers.of(config.auth());
-        boolean needsTls = !config.tls().clientPort().takesPlain();
+        boolean needsTls = !present.get().tls().clientPort().takesPlain();
         return listener.connections().stream()
-                .filter(each ->
-                        (needsTls && !each.stats().isSecure() && !each.isLocal())
-                                || superUsers.hasRemoved(each.identities()));
+                .filter(each -> needsTls && !each.stats().isSecure() && !each.isLocal());
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import zabra.network.sasl.QuorumLogins;
 import zabra.peer.Peer;
@@ -34,6 +35,7 @@ public final class MemberProofs {
     private final Peer peer;
     private final QuorumStatus status;
     private final ReportSource members;
+    private final Optional<CertificateTrial> trial;
 
     /**
      * Whether this server is about to connect in another way. No other server may rely on the
@@ -41,12 +43,17 @@ public final class MemberProofs {
      */
     private volatile boolean changing;
 
+    /**
+     * @param trial empty without TLS between servers
+     */
     public MemberProofs(
             PresentSettings present,
             EnsembleMember member,
             Peer peer,
             QuorumStatus status,
-            ReportSource members) {
+            ReportSource members,
+            Optional<CertificateTrial> trial) {
+        this.trial = trial;
         this.members = members;
         this.present = present;
         this.member = member;
@@ -66,7 +73,8 @@ public final class MemberProofs {
                 now.logins().servers().filter(QuorumLogins::proves).map(QuorumLogins::user),
                 problem,
                 receivedBytesMax(),
-                learners());
+                learners(),
+                trial.flatMap(CertificateTrial::waitingAuthorities));
     }
 
     private long receivedBytesMax() {
@@ -78,12 +86,15 @@ public final class MemberProofs {
     }
 
     private String probe(long sid, StartInputs settings) {
-        return member.probe(
+        return await(
+                member.probe(
                         sid,
                         settings.config().ensemble().orElseThrow().ports().tls(),
-                        settings.logins().servers())
-                .completeOnTimeout("no answer", PROBE_SECONDS, TimeUnit.SECONDS)
-                .join();
+                        settings.logins().servers()));
+    }
+
+    static String await(CompletableFuture<String> probe) {
+        return probe.completeOnTimeout("no answer", PROBE_SECONDS, TimeUnit.SECONDS).join();
     }
 
     private static boolean connectsDifferently(StartInputs before, StartInputs after) {
@@ -193,12 +204,13 @@ public final class MemberProofs {
      *
      * @return empty, or what has not happened in time
      */
-    Optional<String> applyAndRejoin(StartInputs after) throws InterruptedException {
+    Optional<String> applyAndRejoin(StartInputs after, Runnable change)
+            throws InterruptedException {
         boolean renews =
                 LinkModes.of(after.config()).connectsOtherwiseThan(LinkModes.of(present.get()));
         long joins = member.joinCount();
         boolean follows = peer.view().serving() && !status.leads();
-        present.replace(after);
+        change.run();
         for (int poll = 0; renews && follows && member.joinCount() == joins; poll++) {
             if (poll == REJOIN_POLLS) {
                 return Optional.of(

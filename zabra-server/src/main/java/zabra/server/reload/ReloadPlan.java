@@ -1,8 +1,11 @@
 package zabra.server.reload;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 import zabra.network.sasl.SaslServers;
 import zabra.server.config.ConfigChange;
 import zabra.server.config.ConfigException;
@@ -17,7 +20,11 @@ import zabra.tree.acl.SaslAuthProvider;
 
 /** What a server's files would change. To make a plan changes nothing, and asks no other member. */
 record ReloadPlan(
-        StartInputs next, List<KeyChange> changes, List<String> warnings, boolean looksCut) {
+        StartInputs next,
+        UserReport users,
+        List<KeyChange> changes,
+        List<String> warnings,
+        boolean looksCut) {
 
     /** Fails if a file is wrong, or if the server would not start with the files. */
     static ReloadPlan read(StartInputs present, NextStart start)
@@ -49,8 +56,30 @@ record ReloadPlan(
         }
         boolean looksCut =
                 !loaded.file().endsWith("\n") && changes.stream().anyMatch(ReloadPlan::losesText);
+        UserReport users = new UserReport(present, new StartInputs(next, logins));
+        changes.addAll(users.changes());
         return new ReloadPlan(
-                new StartInputs(next, logins), changes, change.newWarnings(), looksCut);
+                users.after(),
+                users,
+                changes,
+                Stream.of(change.newWarnings(), users.warnings(), UnknownEntries.in(next))
+                        .flatMap(List::stream)
+                        .toList(),
+                looksCut);
+    }
+
+    /**
+     * Stands for these changes. The risks follow from them, except for the clients, which move
+     * between the servers.
+     */
+    String confirmation() {
+        List<?> facts =
+                changes.stream()
+                        .map(each -> List.of(each.key(), each.state(), each.from(), each.to()))
+                        .toList();
+        return UUID.nameUUIDFromBytes(
+                        List.of(facts, looksCut).toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     private static boolean losesText(KeyChange change) {

@@ -1,18 +1,16 @@
 package zabra.server.reload;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.protocol.Id;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.KeyChange;
@@ -38,8 +36,17 @@ public final class Reloader {
     private final Forecast forecast;
     private final Optional<MemberProofs> proofs;
     private final ClientShutOut clients;
+    private final ConnectedClients connected;
     private final Function<ServerConfig, List<String>> heapWarnings;
     private final Semaphore turn = new Semaphore(1, true);
+
+    /** Whether the caller could still get the reply, and reload other members. */
+    public interface CallerRight {
+        /**
+         * @param lapsed the identities for which an earlier login no longer counts
+         */
+        boolean lastsWith(ServerConfig next, Set<Id> lapsed);
+    }
 
     /**
      * @param proofs empty in a standalone server
@@ -50,27 +57,26 @@ public final class Reloader {
             Forecast forecast,
             Optional<MemberProofs> proofs,
             ClientShutOut clients,
+            ConnectedClients connected,
             Function<ServerConfig, List<String>> heapWarnings) {
         this.sid = sid;
         this.present = present;
         this.forecast = forecast;
         this.proofs = proofs;
         this.clients = clients;
+        this.connected = connected;
         this.heapWarnings = heapWarnings;
     }
 
     /** Says what {@link #reload} would do. */
-    public Reload check(Predicate<ServerConfig> keepsRight) throws AdminException {
+    public Reload check(CallerRight keepsRight) throws AdminException {
         return inTurn(Optional.empty(), keepsRight);
     }
 
     /**
      * @param confirmation that of {@link #check}, or the empty string
-     * @param keepsRight whether the caller could still get the reply, and reload other members,
-     *     under a configuration
      */
-    public Reload reload(String confirmation, Predicate<ServerConfig> keepsRight)
-            throws AdminException {
+    public Reload reload(String confirmation, CallerRight keepsRight) throws AdminException {
         return inTurn(Optional.of(confirmation), keepsRight);
     }
 
@@ -82,7 +88,7 @@ public final class Reloader {
                 .proveTo(member);
     }
 
-    private Reload inTurn(Optional<String> confirmation, Predicate<ServerConfig> keepsRight)
+    private Reload inTurn(Optional<String> confirmation, CallerRight keepsRight)
             throws AdminException {
         try {
             if (!turn.tryAcquire(TURN_SECONDS, TimeUnit.SECONDS)) {
@@ -107,12 +113,12 @@ public final class Reloader {
         }
     }
 
-    private Reload run(Optional<String> confirmation, Predicate<ServerConfig> keepsRight)
+    private Reload run(Optional<String> confirmation, CallerRight keepsRight)
             throws IOException, ConfigException, InterruptedException {
         StartInputs before = present.inputs();
         ReloadPlan plan = ReloadPlan.read(before, forecast.nextStart());
         ServerConfig next = plan.next().config();
-        if (!keepsRight.test(next)) {
+        if (!keepsRight.lastsWith(next, plan.users().lapsed())) {
             return refusal(
                     List.of(
                             "With these files, your login would be no administrator's. Run the"
@@ -125,18 +131,17 @@ public final class Reloader {
             return refusal(obstacles);
         }
         List<String> risks = new ArrayList<>(LoweredProtections.between(before.config(), next));
+        risks.addAll(plan.users().newPrivileges(connected.privileges()));
         if (plan.looksCut()) {
             risks.add("The file ends inside a line, and has lost values. It may be half written.");
         }
-        // The clients are left out, because they move between the servers.
-        String expected =
-                UUID.nameUUIDFromBytes(List.of(plan.changes(), risks).toString().getBytes(UTF_8))
-                        .toString();
+        String expected = plan.confirmation();
         risks.addAll(clients.list(before.config(), next));
         proofs.ifPresent(others -> risks.addAll(others.disconnections(before, plan.next())));
         List<String> warnings = new ArrayList<>(heapWarnings.apply(next));
         warnings.removeAll(heapWarnings.apply(before.config()));
         warnings.addAll(plan.warnings());
+        warnings.addAll(connected.usersLeftBehind(before, plan.next()));
         Optional<String> unfinished = Optional.empty();
         if (confirmation.isPresent()) {
             if (!risks.isEmpty() && !confirmation.get().equals(expected)) {
@@ -174,13 +179,18 @@ public final class Reloader {
     }
 
     private Optional<String> apply(StartInputs next) throws InterruptedException {
+        Runnable change =
+                () -> {
+                    present.replace(next);
+                    connected.review();
+                    clients.disconnect();
+                };
         Optional<String> unfinished = Optional.empty();
         if (proofs.isPresent()) {
-            unfinished = proofs.get().applyAndRejoin(next);
+            unfinished = proofs.get().applyAndRejoin(next, change);
         } else {
-            present.replace(next);
+            change.run();
         }
-        clients.disconnect();
         forecast.reloaded();
         return unfinished;
     }

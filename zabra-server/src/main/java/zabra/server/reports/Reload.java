@@ -33,13 +33,16 @@ public record Reload(
      * @param receivedBytesMax the longest transaction that the member receives, whatever its {@code
      *     jute.maxbuffer} says
      * @param learners the servers that follow the member
+     * @param waitingAuthorities stands for the trust store in new certificate files that the member
+     *     does not use yet; empty without such files
      */
     public record Proof(
             boolean tls,
             Optional<String> user,
             String problem,
             long receivedBytesMax,
-            List<Long> learners) {}
+            List<Long> learners,
+            Optional<String> waitingAuthorities) {}
 
     @Override
     public boolean succeeded() {

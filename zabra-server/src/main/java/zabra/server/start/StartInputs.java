@@ -59,6 +59,7 @@ public record StartInputs(ServerConfig config, ServerLogins logins) {
             Consumer<String> warnings)
             throws IOException {
         ServerLogins logins = ServerLogins.read(config);
+        logins.describe(config, notes, warnings);
         return new StartInputs(withoutLogins(config, disks, notes, warnings), logins);
     }
 

@@ -3,9 +3,11 @@ package zabra.server.words;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import zabra.server.config.ServerConfig;
 import zabra.server.monitoring.ReportTooLargeException;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.operations.OwnWord;
 
 /** Answers four-letter words. Thread-safe. */
 public final class FourLetterWords {
@@ -24,6 +26,14 @@ public final class FourLetterWords {
     /** What {@code gtmk} reports and {@code stmk} sets. */
     public AtomicLong traceMask() {
         return traceMask;
+    }
+
+    /** Whether this is a word of ZooKeeper or of Zabra. */
+    public static boolean exists(String text) {
+        return Stream.concat(
+                        Stream.of(FourLetterWord.values()).map(FourLetterWord::text),
+                        Stream.of(OwnWord.values()).map(OwnWord::text))
+                .anyMatch(text::equals);
     }
 
     public boolean isWord(int word) {

@@ -71,10 +71,16 @@ final class CapacityReportTest {
         Instant end = Instant.EPOCH.plus(Duration.ofDays(lifeDays));
         Instant now = end.minus(Duration.ofDays(daysLeft));
 
-        Usage usage = CertificateCapacity.measure("CN=a", Instant.EPOCH, end, now);
+        Usage usage =
+                CertificateCapacity.measure(
+                        CapacityKind.CERTIFICATE, "CN=a", Instant.EPOCH, end, now);
         assertThat(usage.isWarning()).isEqualTo(warns);
         assertThat(usage.withoutSubject().message())
-                .endsWith(daysLeft < 0 ? "It has expired." : "It ends in " + daysLeft + " days.");
+                .isEqualTo(
+                        "A certificate "
+                                + (daysLeft < 0
+                                        ? "has expired."
+                                        : "ends in " + daysLeft + " days."));
     }
 
     @Test

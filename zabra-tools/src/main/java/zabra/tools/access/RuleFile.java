@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import zabra.peer.access.RuleText;
-import zabra.tools.text.EditedLines;
+import zabra.storage.EditedLines;
 
 /** Reads a file of rules as an editor has saved it. */
 public final class RuleFile {

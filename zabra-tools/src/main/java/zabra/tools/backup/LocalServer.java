@@ -9,6 +9,7 @@ import java.util.List;
 import zabra.client.Sockets;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.TextFile;
 import zabra.storage.StoredHistory;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.ServerAddress;
@@ -67,7 +68,7 @@ public record LocalServer(DataLocation location, InetSocketAddress address, Conn
     @Override
     public String cluster() throws IOException {
         Path file = location.dirs().data().resolve("cluster");
-        return Files.isRegularFile(file) ? Files.readString(file).strip() : "";
+        return Files.isRegularFile(file) ? TextFile.firstLine(file) : "";
     }
 
     @Override

@@ -28,6 +28,7 @@ import zabra.network.tls.StoreType;
 import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsOptions;
 import zabra.server.config.ServerConfig;
+import zabra.storage.EditedLines;
 
 /**
  * The TLS and SASL settings of a command. They come from the option {@code --tls}, and from the
@@ -64,10 +65,10 @@ public final class ClientSettings {
         return new ClientSettings(values, tlsDirectory, null);
     }
 
-    /** UTF-8, or else Latin-1, the encoding of Java's properties files. */
+    /** Unicode, or else Latin-1, the encoding of Java's properties files. */
     private static String content(Path file) throws IOException {
         try {
-            return Files.readString(file);
+            return EditedLines.text(file);
         } catch (CharacterCodingException _) {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
         }

@@ -15,9 +15,9 @@ import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.DirectoryIdentity;
 import zabra.storage.DirectoryLock;
+import zabra.storage.EditedLines;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StoredHistory;
-import zabra.tools.text.EditedLines;
 
 /**
  * Finds a server's data directories from the arguments of a command.

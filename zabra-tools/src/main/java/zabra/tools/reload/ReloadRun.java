@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import zabra.server.operations.AdminException;
 import zabra.server.operations.Call;
@@ -11,7 +13,10 @@ import zabra.server.operations.Operations;
 import zabra.server.reports.Reload;
 import zabra.tools.connect.AdminClient;
 
-/** Reloads servers one at a time, and stops at the first failure. Not thread-safe. */
+/**
+ * Reloads servers one at a time, and stops at the first failure. Only {@link #stop} and {@link
+ * #results} are thread-safe.
+ */
 public final class ReloadRun {
     private final AdminClient client;
 
@@ -19,6 +24,12 @@ public final class ReloadRun {
     private final List<Optional<Long>> servers;
 
     private final List<Reload> checked = new ArrayList<>();
+    private final List<Reload> results = new CopyOnWriteArrayList<>();
+
+    /** Is held while a server reloads. */
+    private final ReentrantLock reloading = new ReentrantLock(true);
+
+    private volatile boolean stopped;
 
     public ReloadRun(AdminClient client, boolean all) throws IOException {
         this.client = client;
@@ -44,19 +55,51 @@ public final class ReloadRun {
      * @return the results up to the first failure
      */
     public List<Reload> reload(boolean confirmed, Consumer<Reload> progress) throws AdminException {
-        List<Reload> results = new ArrayList<>();
         for (int i = 0; i < servers.size() && results.stream().allMatch(ReloadRun::isDone); i++) {
-            Reload plan = checked.get(i);
-            // A server that has not answered the check gets no reload, so that its state is known.
-            results.add(
-                    plan.file().isEmpty()
-                            ? plan
-                            : call(
-                                    servers.get(i),
-                                    Operations.RELOAD.with(confirmed ? plan.confirmation() : "")));
-            progress.accept(results.getLast());
+            reloading.lock();
+            try {
+                if (stopped) {
+                    break;
+                }
+                Reload plan = checked.get(i);
+                // A server that has not answered the check gets no reload, so that its state is
+                // known.
+                results.add(
+                        !hasAnswered(plan)
+                                ? plan
+                                : call(
+                                        servers.get(i),
+                                        Operations.RELOAD.with(
+                                                confirmed ? plan.confirmation() : "")));
+                progress.accept(results.getLast());
+            } finally {
+                reloading.unlock();
+            }
         }
-        return results;
+        return results();
+    }
+
+    /**
+     * Reloads no further server, and waits for the answer of the present one. That call has a
+     * timeout.
+     */
+    public void stop() {
+        stopped = true;
+        reloading.lock();
+        reloading.unlock();
+    }
+
+    public List<Reload> results() {
+        return List.copyOf(results);
+    }
+
+    /** The ids of the members; empty for a single server. */
+    public List<Long> members() {
+        return servers.stream().flatMap(Optional::stream).toList();
+    }
+
+    public static boolean hasAnswered(Reload result) {
+        return !result.file().isEmpty();
     }
 
     public static boolean isDone(Reload result) {

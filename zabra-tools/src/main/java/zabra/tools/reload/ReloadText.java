@@ -2,6 +2,7 @@ package zabra.tools.reload;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.protocol.Printable;
 import zabra.server.config.KeyChange;
@@ -44,5 +45,34 @@ public final class ReloadText {
 
     private static String row(String label, String text) {
         return "  %-10s  %s".formatted(label, text);
+    }
+
+    /** Says which members have reloaded, and which have not. */
+    public static String summary(List<Long> members, List<Reload> results) {
+        List<Long> done =
+                results.stream()
+                        .filter(each -> each.succeeded() && ReloadRun.hasAnswered(each))
+                        .map(Reload::server)
+                        .toList();
+        List<Long> unknown =
+                results.stream()
+                        .filter(each -> each.succeeded() && !ReloadRun.hasAnswered(each))
+                        .map(Reload::server)
+                        .toList();
+        List<Long> left =
+                members.stream()
+                        .filter(sid -> !done.contains(sid) && !unknown.contains(sid))
+                        .toList();
+        return "Reloaded: "
+                + names(done)
+                + "."
+                + (unknown.isEmpty() ? "" : " Unknown: " + names(unknown) + ".")
+                + (left.isEmpty() ? "" : " Not reloaded: " + names(left) + ".");
+    }
+
+    private static String names(List<Long> servers) {
+        return servers.isEmpty()
+                ? "no server"
+                : servers.stream().map(sid -> "server " + sid).collect(Collectors.joining(", "));
     }
 }

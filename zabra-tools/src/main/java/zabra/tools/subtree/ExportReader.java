@@ -12,7 +12,7 @@ import zabra.protocol.Paths;
 import zabra.server.export.ExportWriter;
 import zabra.server.export.Node;
 import zabra.server.export.NodeJson;
-import zabra.tools.text.EditedLines;
+import zabra.storage.EditedLines;
 import zabra.tools.text.TreeOrder;
 
 /**

@@ -9,7 +9,7 @@ public final class SaslAuthProvider implements AuthProvider {
     public static final String SCHEME = "sasl";
 
     /** The user that every ACL entry of this scheme means. */
-    private static final String SUPER = "super";
+    public static final String SUPER_USER = "super";
 
     private final String anyUser;
 
@@ -49,7 +49,7 @@ public final class SaslAuthProvider implements AuthProvider {
     @Override
     public boolean matches(String id, String aclId) {
         return id.equals(aclId)
-                || id.equals(SUPER)
+                || id.equals(SUPER_USER)
                 || (!anyUser.isEmpty() && aclId.equals(anyUser));
     }
 

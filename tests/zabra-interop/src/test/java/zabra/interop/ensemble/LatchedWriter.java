@@ -17,13 +17,14 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * A Curator client of one server. It takes part in a latch, creates sequential znodes without
- * waiting, and watches those of all clients.
+ * A Curator client. It takes part in a latch, creates sequential znodes without waiting, and
+ * watches those of all clients.
  */
-final class LatchedWriter implements AutoCloseable {
-    static final String PARENT = "/items";
+public final class LatchedWriter implements AutoCloseable {
+    public static final String PARENT = "/items";
 
     private static final int IN_FLIGHT_MAX = 16;
 
@@ -43,10 +44,16 @@ final class LatchedWriter implements AutoCloseable {
     private int sent;
 
     LatchedWriter(Member server, int sessionMillis) throws Exception {
-        id = server.id();
+        this(server.id(), "127.0.0.1:" + server.port(), sessionMillis, new ZKClientConfig());
+    }
+
+    public LatchedWriter(int id, String servers, int sessionMillis, ZKClientConfig config)
+            throws Exception {
+        this.id = id;
         curator =
                 CuratorFrameworkFactory.builder()
-                        .connectString("127.0.0.1:" + server.port())
+                        .connectString(servers)
+                        .zkClientConfig(config)
                         .ensembleTracker(false)
                         .sessionTimeoutMs(sessionMillis)
                         .connectionTimeoutMs(sessionMillis)
@@ -90,7 +97,7 @@ final class LatchedWriter implements AutoCloseable {
     }
 
     /** Sends a few creates, named CLIENT-COUNT-SEQUENCE. None is tried again. */
-    void write() throws Exception {
+    public void write() throws Exception {
         for (int i = 0;
                 i < 4 && curator.getZookeeperClient().isConnected() && room.tryAcquire();
                 i++) {
@@ -111,8 +118,12 @@ final class LatchedWriter implements AutoCloseable {
         }
     }
 
-    boolean holdsLatch() {
+    public boolean holdsLatch() {
         return latch.hasLeadership();
+    }
+
+    public long sessionId() throws Exception {
+        return curator.getZookeeperClient().getZooKeeper().getSessionId();
     }
 
     int disconnects() {
@@ -123,7 +134,7 @@ final class LatchedWriter implements AutoCloseable {
         return events.get();
     }
 
-    Set<String> acknowledged() {
+    public Set<String> acknowledged() {
         return acknowledged;
     }
 

@@ -40,6 +40,15 @@ record MarkedBlock(String label, String language, String text) {
         return blocks;
     }
 
+    /** The commands in the first {@code console} block with this label. */
+    static String commands(String page, String label) throws IOException {
+        return of(page, "console").stream()
+                .filter(block -> block.label().equals(label))
+                .findFirst()
+                .orElseThrow()
+                .commands();
+    }
+
     String commands() {
         return text.lines()
                 .filter(this::isCommand)

@@ -1,4 +1,4 @@
-package zabra.tools.text;
+package zabra.storage;
 
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.LineNumberReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +47,26 @@ public final class EditedLines implements Closeable {
                                 charset.newDecoder()
                                         .onMalformedInput(CodingErrorAction.REPLACE)
                                         .replaceWith(String.valueOf(INVALID))));
+    }
+
+    /**
+     * The whole text of a small file, without its byte order mark. It keeps all blanks, because a
+     * password may have some.
+     *
+     * @throws CharacterCodingException if the bytes are no text
+     */
+    public static String text(byte[] bytes) throws CharacterCodingException {
+        String head = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 4));
+        return charset(head)
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes))
+                .toString()
+                .replaceFirst("^\uFEFF", "");
+    }
+
+    /** The same of a file. */
+    public static String text(Path file) throws IOException {
+        return text(Files.readAllBytes(file));
     }
 
     public static EditedLines open(Path file) throws IOException {

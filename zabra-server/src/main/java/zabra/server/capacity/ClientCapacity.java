@@ -1,0 +1,114 @@
+package zabra.server.capacity;
+
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import zabra.network.client.ClientListener;
+import zabra.network.client.Credentials;
+import zabra.network.tls.Certificates;
+import zabra.peer.connection.ClientConnection;
+
+/**
+ * Knows the connected clients that could not connect again, now or soon. A measurement looks only
+ * at the clients that it names. Thread-safe.
+ */
+public final class ClientCapacity implements ClientListener.Observer {
+    /**
+     * @param warning when the warning of the certificate begins
+     * @param number tells connections with the same time apart
+     */
+    private record Place(Instant warning, long number) {}
+
+    private record Certified(ClientConnection connection, X509Certificate certificate) {}
+
+    private final ClientListener listener;
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<ClientConnection, Place> places = new ConcurrentHashMap<>();
+    private final Map<Place, Certified> byWarning =
+            new ConcurrentSkipListMap<>(
+                    Comparator.comparing(Place::warning).thenComparingLong(Place::number));
+    private final Map<ClientConnection, String> refused = new ConcurrentHashMap<>();
+
+    ClientCapacity(ClientListener listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    public void opened(ClientConnection connection) {
+        ClientListener.credentials(connection)
+                .flatMap(Credentials::certificate)
+                .ifPresent(shown -> {
+                    Place place =
+                            new Place(
+                                    CertificateCapacity.warningTime(shown.certificate()),
+                                    numbers.incrementAndGet());
+                    places.put(connection, place);
+                    byWarning.put(place, new Certified(connection, shown.certificate()));
+                });
+    }
+
+    @Override
+    public void closed(ClientConnection connection) {
+        Place place = places.remove(connection);
+        if (place != null) {
+            byWarning.remove(place);
+        }
+        refused.remove(connection);
+    }
+
+    /**
+     * @param reasons each completes "The session 0x1a at /10.0.0.7:40112, "
+     */
+    public void setRefused(Map<ClientConnection, String> reasons) {
+        refused.putAll(reasons);
+        // A connection may have closed since the caller has seen it.
+        refused.keySet()
+                .removeIf(each ->
+                        !reasons.containsKey(each) || !listener.connections().contains(each));
+    }
+
+    /** The clients with a warning, or else the client whose warning comes next. */
+    List<Usage> measure(Instant now) {
+        List<Usage> all = new ArrayList<>();
+        for (Map.Entry<Place, Certified> each : byWarning.entrySet()) {
+            if (all.size() == Usage.CLIENTS_LISTED_MAX
+                    || (!all.isEmpty() && each.getKey().warning.isAfter(now))) {
+                break;
+            }
+            Certified client = each.getValue();
+            if (client.connection.sessionId() != 0) {
+                all.add(
+                        CertificateCapacity.measure(
+                                CapacityKind.CLIENT_CERTIFICATE,
+                                Certificates.describe(client.certificate)
+                                        + ", of "
+                                        + session(client.connection),
+                                client.certificate,
+                                now));
+            }
+        }
+        refused.entrySet().stream()
+                .limit(Usage.CLIENTS_LISTED_MAX)
+                .forEach(each ->
+                        all.add(
+                                new Usage(
+                                        CapacityKind.CLIENT_REFUSED,
+                                        session(each.getKey()) + ", " + each.getValue(),
+                                        1,
+                                        1)));
+        return all;
+    }
+
+    private static String session(ClientConnection connection) {
+        return "session "
+                + Usage.session(connection.sessionId())
+                + " at "
+                + connection.remoteAddress();
+    }
+}
