@@ -75,6 +75,60 @@ final class CertificatesCommandTest {
         assertThat(home.resolve("certs")).doesNotExist();
     }
 
+    private Run again(String option) {
+        return Run.of("certificates", home + "/certs", option);
+    }
+
+    private long trusted(String file) throws IOException {
+        return Files.readString(home.resolve("certs/" + file))
+                .lines()
+                .filter(line -> line.contains("BEGIN"))
+                .count();
+    }
+
+    @Test
+    void aLaterRunNeedsNoConfiguration() throws Exception {
+        assertThat(again("--renew").code()).isEqualTo(2);
+        run("server.1=zk1:2888:3888", "--client=alice");
+
+        assertThat(again("--renew").out())
+                .containsPattern("renewed .*server-1: zk1,")
+                .containsPattern("renewed .*alice");
+        assertThat(again("--alias=zk").out())
+                .containsPattern("renewed .*server-1: .*zk,")
+                .containsPattern("kept .*alice");
+        assertThat(home.resolve("certs/server")).doesNotExist();
+    }
+
+    @Test
+    void theAuthorityIsReplacedInThreeStepsAndOnlyInTheirOrder() throws Exception {
+        run("", "--client=alice");
+        X509Certificate old = read("ca.crt");
+        assertThat(again("--authority=switch").err()).contains("is --authority add, not switch");
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(again("--authority=add").out()).containsPattern("updated .*alice");
+        }
+        assertThat(trusted("server/ca.crt")).isEqualTo(2);
+        read("alice/tls.crt").verify(old.getPublicKey());
+        assertThat(again("--authority=remove").err()).contains("is --authority switch");
+
+        byte[] interrupted = Files.readAllBytes(home.resolve("certs/alice/tls.crt"));
+        assertThat(again("--authority=switch").out()).containsPattern("renewed .*alice");
+        Files.write(home.resolve("certs/alice/tls.crt"), interrupted);
+        assertThat(again("--authority=remove").err()).contains("alice still has");
+        assertThat(again("--authority=switch").code()).isZero();
+        assertThat(trusted("alice/ca.pem")).isEqualTo(2);
+        assertThat(again("--authority=add").err()).contains("is --authority remove");
+
+        assertThat(again("--authority=remove").code()).isZero();
+        assertThat(trusted("ca.crt") + trusted("server/ca.crt") + trusted("alice/ca.pem"))
+                .isEqualTo(3);
+        assertThat(read("alice/ca.pem").getPublicKey()).isNotEqualTo(old.getPublicKey());
+        read("server/tls.crt").verify(read("alice/ca.pem").getPublicKey());
+        assertThat(home.resolve("certs/ca.next.key")).doesNotExist();
+    }
+
     @Test
     void anAuthorityWithoutItsKeyIsNotReplaced() throws IOException {
         assertThat(run("").code()).isZero();

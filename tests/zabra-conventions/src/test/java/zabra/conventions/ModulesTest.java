@@ -128,7 +128,6 @@ final class ModulesTest {
                                     "zabra.bench",
                                     "software.amazon.awssdk",
                                     "com.exceptionfactory.jagged",
-                                    "org.wildfly.security.x500",
                                     "com.github.difflib",
                                     "javax.security.auth.x500",
                                     "javax.crypto.spec",

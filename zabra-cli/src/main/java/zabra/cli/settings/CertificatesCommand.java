@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,6 +21,7 @@ import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
+import zabra.tools.certificates.AuthorityStep;
 import zabra.tools.certificates.CertificateDirectory;
 import zabra.tools.certificates.CertificateDirectory.Entry;
 import zabra.tools.certificates.Holder;
@@ -31,29 +33,26 @@ import zabra.tools.certificates.Holder;
             "Makes an authority, and certificates for servers and clients.",
             "",
             "Each server.N line gets a directory with tls.crt, tls.key and ca.crt. A later run"
-                    + " keeps the authority and all keys, and adds what is missing. See"
-                    + " docs/security.md."
+                    + " keeps the authority and all keys, and adds what is missing. It needs no"
+                    + " zoo.cfg. See docs/security.md."
         },
         footer = {
             "",
             "Examples:",
             "  zabra certificates zoo.cfg certs --client admin --client kafka",
-            "  zabra certificates zoo.cfg certs --alias 4=zk4.example.com",
-            "  zabra certificates zoo.cfg certs --renew"
+            "  zabra certificates certs --alias 4=zk4.example.com",
+            "  zabra certificates certs --renew",
+            "  zabra certificates certs --authority add"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the required parameters.
 public final class CertificatesCommand extends Subcommand {
     @Parameters(
-            index = "0",
-            paramLabel = "zoo.cfg",
-            description = "The configuration of any member, or a copy.")
-    private Path config;
-
-    @Parameters(
-            index = "1",
-            paramLabel = "DIRECTORY",
-            description = "Where the authority and the certificates are kept.")
-    private Path directory;
+            arity = "1..2",
+            paramLabel = "[zoo.cfg] DIRECTORY",
+            hideParamSyntax = true,
+            description =
+                    "The configuration of any member, or a copy. Then the directory of the"
+                            + " authority and the certificates.")
+    private List<Path> places = new ArrayList<>();
 
     @Option(
             names = "--client",
@@ -82,39 +81,81 @@ public final class CertificatesCommand extends Subcommand {
             description = "Renew all certificates in the directory. Their keys stay.")
     private boolean renew;
 
+    @Option(
+            names = "--authority",
+            paramLabel = "STEP",
+            description = "Take a step to replace the authority: add, then switch, then remove.")
+    private @Nullable AuthorityStep step;
+
     @Override
     protected int run() throws IOException {
         if (!validity.isPositive()) {
             throw report.usage("--valid must be more than 0");
         }
+        if (Files.isRegularFile(directory())
+                || (places.size() == 1 && !CertificateDirectory.hasAuthority(directory()))) {
+            throw report.usage(
+                    "Name a directory that has an authority. For a new one, name a zoo.cfg and then"
+                            + " a directory");
+        }
         Map<String, Holder> holders = new LinkedHashMap<>();
-        Holder.servers(members(), hosts).forEach(server -> holders.put(server.name(), server));
+        if (places.size() == 2) {
+            Holder.servers(members(), hosts).forEach(server -> holders.put(server.name(), server));
+        }
         for (String name : clients) {
             holders.put(name, Holder.client(name));
         }
-        if (renew && !Files.exists(directory.resolve("ca.crt"))) {
-            throw new IOException(directory + " has no authority, so there is nothing to renew");
+        if ((renew || step != null) && !CertificateDirectory.hasAuthority(directory())) {
+            throw new IOException(directory() + " has no authority, so there is nothing to renew");
         }
-        CertificateDirectory files = new CertificateDirectory(directory, Instant.now());
+        CertificateDirectory files = new CertificateDirectory(directory(), Instant.now());
+        if (places.size() == 1) {
+            Holder.withAliases(files.holders(), hosts)
+                    .forEach(server -> holders.put(server.name(), server));
+        }
         files.holders().forEach(holder -> holders.putIfAbsent(holder.name(), holder));
+        if (renew) {
+            files.renewAuthority();
+        }
+        if (step != null) {
+            files.take(step);
+        }
         List<Entry> entries = new ArrayList<>();
         for (Holder holder : holders.values()) {
             entries.add(files.issue(holder, validity, renew));
+        }
+        if (step == null && files.hasFaultyAuthority()) {
+            report.warn(
+                    "strict readers such as LibreSSL refuse the dates of this authority. Add"
+                            + " --renew to correct them");
         }
         report.result(
                 () ->
                         new JsonObject()
                                 .put("authority", JsonRecords.write(files.authority()))
+                                .put(
+                                        "authorityStep",
+                                        files.lastStep().map(AuthorityStep::toString).orElse(null))
                                 .put("certificates", entries.stream().map(JsonRecords::write)),
                 () -> text(files.authority(), entries));
         return 0;
     }
 
+    private Path directory() {
+        return places.getLast();
+    }
+
     private List<Member> members() throws IOException {
         try {
-            return ConfigReader.ofThisProcess().readMembers(config);
+            return ConfigReader.ofThisProcess().readMembers(places.getFirst());
         } catch (ConfigException e) {
-            throw new IOException(e.getMessage(), e);
+            throw new IOException(
+                    e.getMessage()
+                            + (CertificateDirectory.hasAuthority(directory())
+                                    ? "\nTo keep the present servers, leave out "
+                                            + places.getFirst()
+                                    : ""),
+                    e);
         }
     }
 
@@ -127,11 +168,24 @@ public final class CertificatesCommand extends Subcommand {
                                 each.hosts().isEmpty()
                                         ? "x509:" + each.subject()
                                         : String.join(", ", each.hosts()))));
-        lines.add(
-                "Give each server and each client only its own directory. Keep "
-                        + directory.resolve("ca.key")
-                        + " away from the servers.");
+        lines.add(advice());
         return String.join("\n", lines);
+    }
+
+    private String advice() {
+        return switch (step) {
+            case null ->
+                    "Give each server and each client only its own directory. Keep "
+                            + directory().resolve("ca.key")
+                            + " away from the servers.";
+            case ADD -> "Give each server its directory. Then go on with --authority switch.";
+            case SWITCH ->
+                    "First give each client its directory, and let it connect again. Then give each"
+                            + " server its directory, and go on with --authority remove.";
+            case REMOVE ->
+                    "Give each server and each client its directory. Nobody trusts the old"
+                            + " authority then.";
+        };
     }
 
     private static String line(Entry entry, String holder) {

@@ -1,26 +1,18 @@
 package zabra.tools.certificates;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.PrivateKey;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
-import zabra.storage.DurableFiles;
 
 /**
  * A directory with an authority, and a subdirectory for each holder. A certificate is written after
@@ -29,40 +21,34 @@ import zabra.storage.DurableFiles;
 public final class CertificateDirectory {
 
     /**
-     * @param state created, renewed or kept
+     * @param state created, renewed, kept, or updated if only its trusted authorities have changed
      */
     public record Entry(
             String directory, String subject, List<String> hosts, long endTime, String state) {}
 
     private final Path directory;
     private final Instant now;
-    private final Authority authority;
-    private final boolean created;
+    private final AuthorityFiles authorities;
+    private String authorityState;
+    private boolean trustChanged;
 
     /** Reads the authority, or creates one. */
     public CertificateDirectory(Path directory, Instant now) throws IOException {
         this.directory = directory;
         this.now = now;
-        Path certificate = directory.resolve("ca.crt");
-        Path key = directory.resolve("ca.key");
-        created = !Files.exists(certificate);
-        if (created == Files.exists(key)) {
+        boolean created = !hasAuthority(directory);
+        authorityState = created ? "created" : "kept";
+        if (created == Files.exists(directory.resolve("ca.key"))) {
             throw new IOException(
                     directory
                             + " has only one of ca.crt and ca.key. Put the other file back, or"
                             + " choose another directory for a new authority");
         }
         try {
-            authority =
-                    created
-                            ? Authority.create(now)
-                            : new Authority(readCertificate(certificate), readKey(key));
-            authority.certificate().checkValidity();
             if (created) {
-                Files.createDirectories(directory);
-                writeSecret(key, pem(authority.key()));
-                write(certificate, pem(authority.certificate()));
+                AuthorityFiles.create(directory, now);
             }
+            authorities = new AuthorityFiles(directory);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
                     "the authority in "
@@ -73,8 +59,120 @@ public final class CertificateDirectory {
         }
     }
 
+    public static boolean hasAuthority(Path directory) {
+        return Files.exists(directory.resolve("ca.crt"));
+    }
+
+    /** The authority that signs. */
     public Entry authority() {
-        return entry(directory, authority.certificate(), List.of(), created ? "created" : "kept");
+        return entry(directory, authorities.signer().certificate(), List.of(), authorityState);
+    }
+
+    /**
+     * The last step of a replacement of the authority; empty unless a replacement is unfinished.
+     */
+    public Optional<AuthorityStep> lastStep() {
+        return authorities.lastStep();
+    }
+
+    /** Whether strict readers refuse the authority, until {@link #renewAuthority}. */
+    public boolean hasFaultyAuthority() throws IOException {
+        try {
+            return authorities.signer().hasWrongDates();
+        } catch (GeneralSecurityException e) {
+            throw damaged(directory, e);
+        }
+    }
+
+    /** Signs a faulty authority again. */
+    public void renewAuthority() throws IOException {
+        try {
+            if (hasFaultyAuthority()) {
+                authorities.signAgain();
+                authorityState = "renewed";
+            }
+        } catch (GeneralSecurityException e) {
+            throw damaged(directory, e);
+        }
+    }
+
+    /** Takes a step, or repeats the last one. Then {@link #issue} must follow for each holder. */
+    public void take(AuthorityStep step) throws IOException {
+        Optional<AuthorityStep> last = lastStep();
+        AuthorityStep due =
+                last.map(done -> AuthorityStep.values()[done.ordinal() + 1])
+                        .orElse(AuthorityStep.ADD);
+        if (step != due && !last.equals(Optional.of(step))) {
+            throw new IOException(
+                    "the next step in "
+                            + directory
+                            + " is --authority "
+                            + due
+                            + ", not "
+                            + step
+                            + ". See docs/security.md#replace-the-authority");
+        }
+        try {
+            if (step == due) {
+                switch (step) {
+                    case ADD -> authorities.addNext(now);
+                    case SWITCH -> {
+                        authorities.switchToNext();
+                        authorityState = "renewed";
+                    }
+                    case REMOVE -> removeOldAuthority();
+                }
+            }
+            if (step != AuthorityStep.REMOVE) {
+                giveTrust(authorities.trusted());
+            }
+            trustChanged = true;
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw damaged(directory, e);
+        }
+    }
+
+    private void removeOldAuthority() throws IOException, GeneralSecurityException {
+        List<X509Certificate> left = List.of(authorities.signer().certificate());
+        for (Holder holder : holders()) {
+            if (!isSignedBy(
+                    left, readCertificate(directory.resolve(holder.name()).resolve("tls.crt")))) {
+                throw new IOException(
+                        holder.name()
+                                + " still has a certificate of the old authority. Run --authority"
+                                + " switch again");
+            }
+        }
+        giveTrust(left);
+        authorities.trust(left);
+    }
+
+    private void giveTrust(List<X509Certificate> trusted)
+            throws IOException, GeneralSecurityException {
+        for (Holder holder : holders()) {
+            giveTrust(holder, trusted);
+        }
+    }
+
+    private void giveTrust(Holder holder, List<X509Certificate> trusted)
+            throws IOException, GeneralSecurityException {
+        PemFiles.write(directory.resolve(holder.name()).resolve("ca.crt"), trusted);
+        if (holder.hosts().isEmpty()) {
+            // ZooKeeper's Java client needs this name.
+            PemFiles.write(directory.resolve(holder.name()).resolve("ca.pem"), trusted);
+        }
+    }
+
+    private static boolean isSignedBy(List<X509Certificate> some, X509Certificate certificate) {
+        return some.stream()
+                .anyMatch(authority -> {
+                    try {
+                        certificate.verify(authority.getPublicKey());
+                        return true;
+                    } catch (GeneralSecurityException e) {
+                        return false;
+                    }
+                });
     }
 
     /** The holders that have a certificate here, with the hosts in their certificates. */
@@ -101,8 +199,8 @@ public final class CertificateDirectory {
     }
 
     /**
-     * Gives the holder a certificate. An existing one is renewed if it lacks a host, and keeps its
-     * key and its other hosts.
+     * Gives the holder a certificate. An existing one is renewed if it lacks a host or has the old
+     * authority, and keeps its key and its other hosts.
      *
      * @param renew whether to renew it in any case
      */
@@ -112,14 +210,18 @@ public final class CertificateDirectory {
         try {
             if (!Files.exists(file)) {
                 KeyPair keys = Authority.newKeys();
-                writeSecret(own.resolve("tls.key"), pem(keys.getPrivate()));
+                PemFiles.writeKey(own.resolve("tls.key"), keys.getPrivate());
                 return sign(wanted, keys, validity, "created");
             }
             X509Certificate old = readCertificate(file);
-            old.verify(authority.certificate().getPublicKey());
+            if (!isSignedBy(authorities.trusted(), old)) {
+                throw new GeneralSecurityException("another authority has signed " + file);
+            }
             List<String> known = wanted.hosts().isEmpty() ? List.of() : hosts(old);
-            if (!renew && known.containsAll(wanted.hosts())) {
-                return entry(own, old, known, "kept");
+            if (!renew
+                    && known.containsAll(wanted.hosts())
+                    && isSignedBy(List.of(authorities.signer().certificate()), old)) {
+                return entry(own, old, known, trustChanged ? "updated" : "kept");
             }
             Holder holder =
                     new Holder(
@@ -129,30 +231,34 @@ public final class CertificateDirectory {
                                     .toList());
             return sign(
                     holder,
-                    new KeyPair(old.getPublicKey(), readKey(own.resolve("tls.key"))),
+                    new KeyPair(old.getPublicKey(), PemFiles.readKey(own.resolve("tls.key"))),
                     validity,
                     "renewed");
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new IOException(
-                    "the files in "
-                            + own
-                            + " are damaged, or do not belong to ca.crt and ca.key of "
-                            + directory,
-                    e);
+            throw damaged(own, e);
         }
+    }
+
+    private IOException damaged(Path place, Exception cause) {
+        return new IOException(
+                "the files in "
+                        + place
+                        + " are damaged, or do not belong to ca.crt and ca.key of "
+                        + directory,
+                cause);
     }
 
     private Entry sign(Holder holder, KeyPair keys, Duration validity, String state)
             throws IOException, GeneralSecurityException {
         Path own = directory.resolve(holder.name());
-        X509Certificate certificate = authority.sign(holder, keys.getPublic(), now, validity);
-        write(own.resolve("ca.crt"), pem(authority.certificate()));
+        X509Certificate certificate =
+                authorities.signer().sign(holder, keys.getPublic(), now, validity);
+        giveTrust(holder, authorities.trusted());
         if (holder.hosts().isEmpty()) {
-            // ZooKeeper's Java client needs these two forms.
-            write(own.resolve("ca.pem"), pem(authority.certificate()));
-            writeSecret(own.resolve("client.pem"), pem(keys.getPrivate()) + pem(certificate));
+            // ZooKeeper's Java client needs the key and the certificate in one file.
+            PemFiles.writeKey(own.resolve("client.pem"), keys.getPrivate(), certificate);
         }
-        write(own.resolve("tls.crt"), pem(certificate));
+        PemFiles.write(own.resolve("tls.crt"), List.of(certificate));
         return entry(own, certificate, holder.hosts(), state);
     }
 
@@ -175,42 +281,6 @@ public final class CertificateDirectory {
 
     private static X509Certificate readCertificate(Path file)
             throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(in);
-        }
-    }
-
-    private static PrivateKey readKey(Path file) throws IOException, GeneralSecurityException {
-        byte[] encoded =
-                Base64.getMimeDecoder()
-                        .decode(Files.readString(file).replaceAll("-----.*-----", ""));
-        return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded));
-    }
-
-    private static String pem(X509Certificate certificate) throws GeneralSecurityException {
-        return pem("CERTIFICATE", certificate.getEncoded());
-    }
-
-    private static String pem(PrivateKey key) {
-        return pem("PRIVATE KEY", key.getEncoded());
-    }
-
-    private static String pem(String label, byte[] encoded) {
-        return "-----BEGIN "
-                + label
-                + "-----\n"
-                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(encoded)
-                + "\n-----END "
-                + label
-                + "-----\n";
-    }
-
-    private static void write(Path file, String text) throws IOException {
-        DurableFiles.replace(file, out -> out.write(text.getBytes(UTF_8)));
-    }
-
-    private static void writeSecret(Path file, String text) throws IOException {
-        DurableFiles.replacePrivately(file, out -> out.write(text.getBytes(UTF_8)));
+        return PemFiles.readCertificates(file).getFirst();
     }
 }

@@ -24,7 +24,7 @@ public record Holder(String name, List<String> hosts) {
 
     public static Holder client(String name) throws IOException {
         if (!name.matches("[A-Za-z0-9][\\w.@-]{0,63}")
-                || name.matches("(?i)server(-\\d+)?|ca\\.(crt|key)")) {
+                || name.matches("(?i)server(-\\d+)?|ca\\.(crt|key|next\\.key)")) {
             throw new IOException(
                     "'"
                             + name
@@ -55,6 +55,21 @@ public record Holder(String name, List<String> hosts) {
                             .map(PeerAddress::host)
                             .collect(Collectors.toCollection(LinkedHashSet::new)));
         }
+        return withAliases(hosts, more);
+    }
+
+    /** The same for the servers among these holders. */
+    public static List<Holder> withAliases(List<Holder> known, List<String> more)
+            throws IOException {
+        Map<String, Set<String>> hosts = new LinkedHashMap<>();
+        known.stream()
+                .filter(holder -> !holder.hosts.isEmpty())
+                .forEach(server -> hosts.put(server.name, new LinkedHashSet<>(server.hosts)));
+        return withAliases(hosts, more);
+    }
+
+    private static List<Holder> withAliases(Map<String, Set<String>> hosts, List<String> more)
+            throws IOException {
         List<String> common = new ArrayList<>();
         for (String text : more) {
             String[] parts = text.split("=", 2);

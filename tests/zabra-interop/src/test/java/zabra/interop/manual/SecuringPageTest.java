@@ -51,10 +51,10 @@ final class SecuringPageTest extends ThreeServers {
             restart(sid);
         }
         killLeader();
-        remove("sslQuorum=false");
+        replace("sslQuorum=false", "sslQuorum=true");
         ShownOutput.of(PAGE, "servers").varying(FILE).check(type("servers"));
         killLeader();
-        remove("client.portUnification=true\nportUnification=true");
+        replace("client.portUnification=true\nportUnification=true", "");
         try (ZabraClient forgotten = client(1)) {
             forgotten.sync("/").await();
             ShownOutput.of(PAGE, "rehearsal")
@@ -81,19 +81,13 @@ final class SecuringPageTest extends ThreeServers {
     }
 
     private String type(String label) throws Exception {
-        return onEach(
-                MarkedBlock.of(PAGE, "console").stream()
-                        .filter(block -> block.label().equals(label))
-                        .findFirst()
-                        .orElseThrow()
-                        .commands(),
-                1);
+        return onEach(MarkedBlock.commands(PAGE, label), 1);
     }
 
-    private void remove(String lines) throws IOException {
+    private void replace(String lines, String others) throws IOException {
         for (int sid = 1; sid <= 3; sid++) {
             Path file = place(sid).resolve("zoo.cfg");
-            Files.writeString(file, Files.readString(file).replace(lines, ""));
+            Files.writeString(file, Files.readString(file).replace(lines, others));
         }
     }
 

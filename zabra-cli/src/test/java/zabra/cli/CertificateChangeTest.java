@@ -1,0 +1,138 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.client.ZabraClient;
+import zabra.protocol.ErrorCode;
+import zabra.tools.connect.ClientSettings;
+
+/** Running servers get new certificate files. Each has its own copy, as on its own machine. */
+@Tag("slow")
+final class CertificateChangeTest {
+    @TempDir Path home;
+    private ReloadSite site;
+
+    @BeforeEach
+    void start() throws Exception {
+        site = new ReloadSite(home, 3);
+        for (int sid = 1; sid <= 3; sid++) {
+            give(sid);
+        }
+        site.start(
+                "tls.certificate=HOME/tlsSID/tls.crt tls.key=HOME/tlsSID/tls.key"
+                        + " tls.authority=HOME/tlsSID/ca.crt client.portUnification=true"
+                        + " failover.timeoutMs=15000");
+    }
+
+    @AfterEach
+    void stop() {
+        site.close();
+    }
+
+    private void give(int sid) throws Exception {
+        give(sid, "server-" + sid);
+    }
+
+    private void give(int sid, String holder) throws Exception {
+        Path own = Files.createDirectories(home.resolve("tls" + sid));
+        for (String file : List.of("tls.key", "tls.crt", "ca.crt")) {
+            Files.copy(
+                    home.resolve("certs").resolve(holder).resolve(file),
+                    own.resolve(file),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private void certificates(String... options) {
+        Run run =
+                Run.of(
+                        Stream.concat(
+                                        Stream.of("certificates", home + "/certs"),
+                                        Stream.of(options))
+                                .toArray(String[]::new));
+        assertThat(run.code()).as(run.toString()).isZero();
+    }
+
+    private String awaitStatus(String text) throws Exception {
+        String[] last = {""};
+        boolean seen =
+                ReloadSite.eventually(() -> {
+                    last[0] = site.servers.runLocally("status").out().replaceAll("\\s+", " ");
+                    return last[0].contains(text);
+                });
+        assertThat(seen).as(last[0]).isTrue();
+        return last[0];
+    }
+
+    private String authorityOf(int sid) throws Exception {
+        var sockets =
+                ClientSettings.read(home.resolve("certs/alice"), null)
+                        .tls()
+                        .orElseThrow()
+                        .getSocketFactory();
+        try (SSLSocket socket =
+                (SSLSocket) sockets.createSocket("127.0.0.1", site.servers.clientPort(sid))) {
+            return ((X509Certificate) socket.getSession().getPeerCertificates()[0])
+                    .getIssuerX500Principal()
+                    .getName();
+        }
+    }
+
+    @Test
+    void aServerKeepsItsFilesUntilAllCanWorkWithTheNewOnes() throws Exception {
+        String old = authorityOf(2);
+        try (ZabraClient forgotten = site.connectWithTls()) {
+            forgotten.sync("/").await();
+            certificates("--authority=add");
+            certificates("--authority=switch");
+            give(2);
+
+            assertThat(awaitStatus("would cut it off from server 1 and server 3"))
+                    .contains("restart-fails", "does not trust the authority CN=Zabra");
+            assertThat(authorityOf(2)).isEqualTo(old);
+
+            give(1);
+            give(3);
+            for (int sid : List.of(1, 2, 3)) {
+                assertThat(ReloadSite.eventually(() -> !authorityOf(sid).equals(old))).isTrue();
+            }
+            awaitStatus("capacity-client-refused");
+            assertThat(site.write(2, 1)).isEqualTo(ErrorCode.OK);
+        }
+    }
+
+    @Test
+    void aClientsCertificateIsNoServers() throws Exception {
+        give(2, "alice");
+        awaitStatus("is for [client.invalid], not for 127.0.0.1");
+    }
+
+    @Test
+    void onlyAnAdministratorSeesWhoseCertificateEnds() throws Exception {
+        try (ZabraClient client = site.connectWithTls()) {
+            client.sync("/").await();
+            assertThat(awaitStatus("No limit")).doesNotContain("capacity-client");
+        }
+        certificates("--renew", "--valid=10m");
+        try (ZabraClient client = site.connectWithTls()) {
+            client.sync("/").await();
+            assertThat(awaitStatus("The certificate of a connected client ends in"))
+                    .doesNotContain("alice");
+            assertThat(site.servers.runLocally("top --view capacity --once").out())
+                    .contains("CN=alice");
+        }
+        awaitStatus("No limit");
+    }
+}
