@@ -20,6 +20,7 @@ import zabra.protocol.Printable;
 import zabra.server.capacity.ClientCapacity;
 import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
+import zabra.tree.acl.ClientCertificate;
 import zabra.tree.acl.SanAuthProvider;
 import zabra.tree.acl.X509AuthProvider;
 
@@ -110,7 +111,7 @@ public final class ConnectedClients {
             return used.certificate()
                     .map(shown ->
                             "whose certificate "
-                                    + shown.certificate().getSubjectX500Principal().getName()
+                                    + ClientCertificate.of(shown.certificate()).subject()
                                     + " has an authority that is no longer trusted");
         }
         if (used.certificate().filter(ShownCertificate::hasServersOldAuthority).isPresent()) {

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import zabra.server.config.ServerConfig;
 import zabra.server.findings.FindingKind;
+import zabra.server.operations.OwnWord;
 import zabra.server.words.FourLetterWords;
 
 /** Finds the entries of lists that have no effect, because they name nothing. */
@@ -22,23 +23,31 @@ final class UnknownEntries {
                         unknown(
                                 "4lw.commands.whitelist",
                                 config.words().whitelist(),
-                                word -> word.equals("*") || FourLetterWords.exists(word),
+                                UnknownEntries::isWord,
                                 "a four-letter word"))
                 .toList();
+    }
+
+    private static boolean isWord(String text) {
+        return text.equals("*")
+                || FourLetterWords.exists(text)
+                || Stream.of(OwnWord.values()).anyMatch(word -> word.text().equals(text));
     }
 
     private static Stream<String> unknown(
             String key, Collection<String> entries, Predicate<String> known, String expected) {
         // A comment behind the value may have a secret, and another warning names that mistake.
         boolean hasComment = entries.stream().anyMatch(entry -> entry.contains("#"));
-        List<String> unknown = entries.stream().filter(known.negate()).sorted().toList();
+
         return hasComment
                 ? Stream.of(
                         key
                                 + " has an entry with a comment, which is not "
                                 + expected
                                 + ", and has no effect.")
-                : unknown.stream()
+                : entries.stream()
+                        .filter(known.negate())
+                        .sorted()
                         .map(entry ->
                                 key
                                         + ": \""

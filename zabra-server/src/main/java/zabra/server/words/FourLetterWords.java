@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import zabra.server.config.ServerConfig;
 import zabra.server.monitoring.ReportTooLargeException;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.operations.OwnWord;
 
 /** Answers four-letter words. Thread-safe. */
 public final class FourLetterWords {
@@ -28,12 +27,9 @@ public final class FourLetterWords {
         return traceMask;
     }
 
-    /** Whether this is a word of ZooKeeper or of Zabra. */
+    /** Whether ZooKeeper has this word. */
     public static boolean exists(String text) {
-        return Stream.concat(
-                        Stream.of(FourLetterWord.values()).map(FourLetterWord::text),
-                        Stream.of(OwnWord.values()).map(OwnWord::text))
-                .anyMatch(text::equals);
+        return Stream.of(FourLetterWord.values()).map(FourLetterWord::text).anyMatch(text::equals);
     }
 
     public boolean isWord(int word) {
