@@ -31,12 +31,18 @@ final class CapacityReportTest {
         CapacityReport report =
                 new CapacityReport(List.of(new Usage(kind, "/secret", 85, 100), fullest));
 
-        assertThat(fullest.message()).contains("/secret%s", "90 %").doesNotContain("\n");
+        String amount =
+                switch (kind) {
+                    case CERTIFICATE, CLIENT_CERTIFICATE -> "ends in 10 s";
+                    case CLIENT_REFUSED -> "unable to connect";
+                    default -> "90 %";
+                };
+        assertThat(fullest.message()).contains("/secret%s", amount).doesNotContain("\n");
         assertThat(report.table().toString()).contains("/secret");
         assertThat(report.warnings())
                 .singleElement()
                 .asString()
-                .contains("90 %")
+                .contains(amount)
                 .doesNotContain("secret");
         assertThat(report.shares().toString()).contains("0.9").doesNotContain("secret");
     }
