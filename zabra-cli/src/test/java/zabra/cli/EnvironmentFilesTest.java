@@ -160,6 +160,13 @@ final class EnvironmentFilesTest {
     }
 
     @Test
+    void aReloadDoesNotOpenTheServersLog() throws Exception {
+        write("conf/java.env", "ZOO_LOG_DIR=" + home + "/logs");
+        assertThat(runWithRealJava("bin/zkServer.sh reload").said()).contains("zabra: ");
+        assertThat(home.resolve("logs")).doesNotExist();
+    }
+
+    @Test
     void aLogbackFileGetsZooKeepersProperties() throws Exception {
         write("conf/java.env", "ZOO_LOG_DIR=$PWD/'my logs' ZOO_LOG_FILE=zk.log");
         write(

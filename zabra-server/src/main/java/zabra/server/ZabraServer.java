@@ -363,6 +363,7 @@ public final class ZabraServer implements AutoCloseable {
                                 new CertificateTrial(settings, member, own, others, certificates));
         trial.ifPresent(CertificateTrial::start);
         certificates.whenChanged(() -> {
+            forecast.reloaded();
             connected.review();
             trial.ifPresent(CertificateTrial::filesTaken);
         });

@@ -20,4 +20,10 @@ class PrintableTest {
         assertThat(Printable.lines("a\tb\r\nc\nd\re\u001b\u009b"))
                 .isEqualTo("a\tb\r\nc\nd\\u000de\\u001b\\u009b");
     }
+
+    @Test
+    void aLineHidesNoCharacter() {
+        assertThat(Printable.line("/a\u202eb\u00a0\udb40\udc41 \u00fc\ud83d\ude00"))
+                .isEqualTo("/a\\u202eb\\u00a0\\udb40\\udc41 \u00fc\ud83d\ude00");
+    }
 }

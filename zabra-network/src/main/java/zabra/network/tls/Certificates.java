@@ -146,7 +146,7 @@ public final class Certificates implements AutoCloseable {
         return Optional.ofNullable(all.get(port).offer).map(Offer::context);
     }
 
-    /** Sets what runs after a port has taken new files. */
+    /** Sets what runs after a port has taken new files, or a trial has another result. */
     public synchronized void whenChanged(Runnable action) {
         afterChange = action;
     }
@@ -174,6 +174,7 @@ public final class Certificates implements AutoCloseable {
         Set<String> renewed = new LinkedHashSet<>();
         Set<String> wrong = new LinkedHashSet<>();
         Guard own = guard;
+        Failed before = failed;
         // The guarded port reads last, so that it sees each change that another port has seen.
         for (Followed port :
                 all.values().stream()
@@ -202,7 +203,7 @@ public final class Certificates implements AutoCloseable {
                 nextWarning = Instant.MIN;
             }
         }
-        if (!renewed.isEmpty()) {
+        if (!renewed.isEmpty() || (before == null) != (failed == null)) {
             afterChange.run();
         }
         renewed.forEach(each -> LOG.info("New connections use the renewed certificate {}", each));

@@ -14,6 +14,14 @@ public enum AuthorityStep {
     /** Everybody trusts only the new authority. */
     REMOVE;
 
+    AuthorityStep next() {
+        return switch (this) {
+            case ADD -> SWITCH;
+            case SWITCH -> REMOVE;
+            case REMOVE -> ADD;
+        };
+    }
+
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -99,9 +99,7 @@ public final class CertificateDirectory {
     /** Takes a step, or repeats the last one. Then {@link #issue} must follow for each holder. */
     public void take(AuthorityStep step) throws IOException {
         Optional<AuthorityStep> last = lastStep();
-        AuthorityStep due =
-                last.map(done -> AuthorityStep.values()[done.ordinal() + 1])
-                        .orElse(AuthorityStep.ADD);
+        AuthorityStep due = last.map(AuthorityStep::next).orElse(AuthorityStep.ADD);
         if (step != due && !last.equals(Optional.of(step))) {
             throw new IOException(
                     "the next step in "

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import zabra.server.operations.AdminException;
 import zabra.server.operations.Call;
@@ -27,7 +27,7 @@ public final class ReloadRun {
     private final List<Reload> results = new CopyOnWriteArrayList<>();
 
     /** Is held while a server reloads. */
-    private final ReentrantLock reloading = new ReentrantLock(true);
+    private final Semaphore reloading = new Semaphore(1, true);
 
     private volatile boolean stopped;
 
@@ -56,7 +56,7 @@ public final class ReloadRun {
      */
     public List<Reload> reload(boolean confirmed, Consumer<Reload> progress) throws AdminException {
         for (int i = 0; i < servers.size() && results.stream().allMatch(ReloadRun::isDone); i++) {
-            reloading.lock();
+            reloading.acquireUninterruptibly();
             try {
                 if (stopped) {
                     break;
@@ -73,7 +73,7 @@ public final class ReloadRun {
                                                 confirmed ? plan.confirmation() : "")));
                 progress.accept(results.getLast());
             } finally {
-                reloading.unlock();
+                reloading.release();
             }
         }
         return results();
@@ -85,8 +85,8 @@ public final class ReloadRun {
      */
     public void stop() {
         stopped = true;
-        reloading.lock();
-        reloading.unlock();
+        reloading.acquireUninterruptibly();
+        reloading.release();
     }
 
     public List<Reload> results() {
