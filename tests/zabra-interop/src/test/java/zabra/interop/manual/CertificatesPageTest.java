@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -25,7 +26,10 @@ import zabra.client.FourLetterWord;
 import zabra.client.Sockets;
 import zabra.client.ZabraClient;
 import zabra.interop.ensemble.LatchedWriter;
+import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
+import zabra.interop.server.ServerOptions;
+import zabra.network.timer.PeriodicTask;
 import zabra.tools.connect.ClientSettings;
 
 /**
@@ -41,8 +45,12 @@ final class CertificatesPageTest extends ThreeServers {
     private final Map<Integer, Process> servers = new TreeMap<>();
     private final List<LatchedWriter> clients = new ArrayList<>();
 
+    private final PeriodicTask load = new PeriodicTask("load");
+    private volatile Optional<Throwable> failure = Optional.empty();
+
     @AfterEach
     void closeClients() {
+        load.close();
         clients.forEach(LatchedWriter::close);
     }
 
@@ -63,10 +71,10 @@ final class CertificatesPageTest extends ThreeServers {
                 .check(type("ending"));
 
         follow("renew");
-        giveServers();
+        giveServers("certs", 1, 2, 3);
         giveClients();
         awaitStatus("certificate]", false);
-        work(() -> Instant.now().isAfter(end));
+        await(() -> Instant.now().isAfter(end));
         killLeader();
 
         assertThat(onEach("zabra certificates certs --authority switch || true", 1))
@@ -76,18 +84,18 @@ final class CertificatesPageTest extends ThreeServers {
         follow("switch");
         // The first step has not reached the servers yet.
         give("certs", 2);
-        System.out.println(awaitStatus("would cut it off from server 1 and server 3", true));
-        give("added", 1);
-        give("added", 3);
-        awaitStatus("would cut it off", false);
+        awaitStatus("would cut it off from server 1 and server 3", true);
+        long held = renewals(2);
+        giveServers("added", 1, 3);
+        await(() -> renewals(2) > held);
         killLeader();
 
         giveClients();
-        giveServers();
+        giveServers("certs", 1, 3);
         killLeader();
 
         follow("remove");
-        giveServers();
+        giveServers("certs", 1, 2, 3);
         giveClients();
         killLeader();
 
@@ -116,7 +124,7 @@ final class CertificatesPageTest extends ThreeServers {
                             + line(1)
                             + line(2)
                             + line(3));
-            servers.put(sid, spawn(sid, ServerKind.ZABRA));
+            startServer(sid);
         }
         onEach("cp -R certs/kafka kafka", 1);
         try (ZabraClient client = administrator()) {
@@ -131,7 +139,30 @@ final class CertificatesPageTest extends ThreeServers {
         for (int id = 1; id <= 3; id++) {
             clients.add(new LatchedWriter(id, addresses(), SESSION_MILLIS, config));
         }
+        load.start(Duration.ofMillis(50), this::write);
         awaitWritesAndLatch();
+    }
+
+    private void write() {
+        try {
+            assertThat(clients).filteredOn(LatchedWriter::holdsLatch).hasSizeLessThan(2);
+            for (LatchedWriter client : clients) {
+                client.write();
+            }
+        } catch (Exception | AssertionError e) {
+            failure = Optional.of(e);
+        }
+    }
+
+    private void startServer(int sid) throws IOException {
+        servers.put(
+                sid,
+                spawn(
+                        sid,
+                        JavaCommand.of(
+                                ServerKind.ZABRA,
+                                ServerOptions.defaults().withProperty("interop.child.log", "INFO"),
+                                place(sid) + "/zoo.cfg")));
     }
 
     private String addresses() {
@@ -167,16 +198,14 @@ final class CertificatesPageTest extends ThreeServers {
     }
 
     /** Waits until each server has logged that it uses the files. */
-    private void giveServers() throws Exception {
+    private void giveServers(String directory, int... sids) throws Exception {
         Map<Integer, Long> before = new TreeMap<>();
-        for (int sid = 1; sid <= 3; sid++) {
-            if (!onEach("diff -rq tls ../1/certs/server-" + sid + " || true", sid).isEmpty()) {
-                before.put(sid, renewals(sid));
-                give("certs", sid);
-            }
+        for (int sid : sids) {
+            before.put(sid, renewals(sid));
+            give(directory, sid);
         }
         for (Map.Entry<Integer, Long> server : before.entrySet()) {
-            work(() -> renewals(server.getKey()) > server.getValue());
+            await(() -> renewals(server.getKey()) > server.getValue());
         }
     }
 
@@ -192,7 +221,7 @@ final class CertificatesPageTest extends ThreeServers {
         onEach("cp certs/kafka/* kafka", 1);
         for (long session : sessions()) {
             onEach(
-                    "zabra session disconnect 0x" + Long.toHexString(session) + " zoo.cfg --local",
+                    "zabra session disconnect 0x" + Long.toHexString(session) + " --local zoo.cfg",
                     1);
         }
         awaitWritesAndLatch();
@@ -200,7 +229,7 @@ final class CertificatesPageTest extends ThreeServers {
 
     private String awaitStatus(String text, boolean shown) throws Exception {
         String[] last = {""};
-        work(() -> {
+        await(() -> {
             last[0] = onEach("zabra status zoo.cfg || true", 1);
             return last[0].replaceAll("\\s+", " ").contains(text) == shown;
         });
@@ -214,9 +243,9 @@ final class CertificatesPageTest extends ThreeServers {
         }
         kill(servers.get(leader));
         awaitWritesAndLatch();
-        servers.put(leader, spawn(leader, ServerKind.ZABRA));
+        startServer(leader);
         int restarted = leader;
-        work(() -> mode(restarted).contains("Mode:"));
+        await(() -> mode(restarted).contains("Mode:"));
     }
 
     private String mode(int sid) {
@@ -234,21 +263,17 @@ final class CertificatesPageTest extends ThreeServers {
     private void awaitWritesAndLatch() throws Exception {
         for (LatchedWriter client : clients) {
             int goal = client.acknowledged().size() + 20;
-            work(() -> client.acknowledged().size() >= goal);
+            await(() -> client.acknowledged().size() >= goal);
         }
-        work(() -> clients.stream().anyMatch(LatchedWriter::holdsLatch));
+        await(() -> clients.stream().anyMatch(LatchedWriter::holdsLatch));
     }
 
-    /** Lets the clients write until the condition holds. */
-    private void work(Callable<Boolean> done) throws Exception {
+    private void await(Callable<Boolean> done) throws Exception {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!done.call()) {
             assertThat(deadline - System.nanoTime()).as("the time that is left").isPositive();
-            assertThat(clients).filteredOn(LatchedWriter::holdsLatch).hasSizeLessThan(2);
-            for (LatchedWriter client : clients) {
-                client.write();
-            }
             LockSupport.parkNanos(50_000_000);
         }
+        assertThat(failure).isEmpty();
     }
 }
