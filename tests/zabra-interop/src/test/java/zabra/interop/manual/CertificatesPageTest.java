@@ -139,7 +139,7 @@ final class CertificatesPageTest extends ThreeServers {
         for (int id = 1; id <= 3; id++) {
             clients.add(new LatchedWriter(id, addresses(), SESSION_MILLIS, config));
         }
-        load.start(Duration.ofMillis(50), this::write);
+        load.start(Duration.ofMillis(200), this::write);
         awaitWritesAndLatch();
     }
 
