@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,24 +36,30 @@ public final class StartFiles {
 
     private StartFiles() {}
 
-    /** The checksums of the environment files. */
+    /** The checksums of what the environment files do. */
     public static Map<Path, String> environment(Optional<Path> config) {
-        return checksums(
-                config.stream().flatMap(file -> ENVIRONMENT.stream().map(file::resolveSibling)));
+        Map<Path, String> sums = new LinkedHashMap<>();
+        config.stream()
+                .flatMap(file -> ENVIRONMENT.stream().map(file::resolveSibling))
+                .forEach(file -> sums.put(file, checksum(file, FileMeaning::ofEnvironment)));
+        return sums;
     }
 
     /** The checksums of the JAAS files and of their users, and perhaps of their keytabs. */
     public static Map<Path, String> logins(ServerConfig config, boolean withKeytabs) {
-        return checksums(
-                Stream.of(
-                                config.auth().sasl().map(SaslOptions::jaasFile),
-                                config.ensemble()
-                                        .flatMap(own -> own.ports().sasl())
-                                        .map(QuorumSaslOptions::jaasFile))
-                        .flatMap(Optional::stream)
-                        .distinct()
-                        .flatMap(file ->
-                                Stream.concat(Stream.of(file), namedIn(file, withKeytabs))));
+        Map<Path, String> sums = new LinkedHashMap<>();
+        Stream.of(
+                        config.auth().sasl().map(SaslOptions::jaasFile),
+                        config.ensemble()
+                                .flatMap(own -> own.ports().sasl())
+                                .map(QuorumSaslOptions::jaasFile))
+                .flatMap(Optional::stream)
+                .distinct()
+                .forEach(file -> {
+                    sums.put(file, checksum(file, FileMeaning::ofJaas));
+                    sums.putAll(checksums(namedIn(file, withKeytabs)));
+                });
+        return sums;
     }
 
     /** The checksums of the files that a reload applies. */
@@ -102,11 +109,11 @@ public final class StartFiles {
 
     private static Map<Path, String> checksums(Stream<Path> files) {
         Map<Path, String> sums = new LinkedHashMap<>();
-        files.forEach(file -> sums.put(file, checksum(file)));
+        files.forEach(file -> sums.put(file, checksum(file, text -> text)));
         return sums;
     }
 
-    private static String checksum(Path file) {
+    private static String checksum(Path file, UnaryOperator<String> meaning) {
         try {
             if (Files.isDirectory(file)) {
                 try (Stream<Path> inside = Files.list(file)) {
@@ -114,7 +121,9 @@ public final class StartFiles {
                 }
             }
             CRC32C sum = new CRC32C();
-            sum.update(read(file));
+            sum.update(
+                    meaning.apply(new String(read(file), StandardCharsets.ISO_8859_1))
+                            .getBytes(StandardCharsets.ISO_8859_1));
             return Long.toString(sum.getValue());
         } catch (IOException e) {
             return "unreadable";
