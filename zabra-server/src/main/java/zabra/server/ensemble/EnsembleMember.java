@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -65,7 +65,8 @@ public final class EnsembleMember {
     private final Ensemble ensemble;
     private final QuorumNetwork network;
     private final LiveMembership live;
-    private final AtomicLong joins = new AtomicLong();
+    private final AtomicReference<CompletableFuture<Void>> nextJoin =
+            new AtomicReference<>(new CompletableFuture<>());
 
     public EnsembleMember(
             ServerConfig config,
@@ -155,9 +156,9 @@ public final class EnsembleMember {
         network.closeOutsiders();
     }
 
-    /** How often this server has begun to serve under a leader. */
-    public long joinCount() {
-        return joins.get();
+    /** Completes when this server next begins to serve under a leader. */
+    public CompletableFuture<Void> nextJoin() {
+        return nextJoin.get();
     }
 
     private static QuorumTls tls(
@@ -295,7 +296,7 @@ public final class EnsembleMember {
         }
         listener.turnAway(alone);
         if (view.serving()) {
-            joins.incrementAndGet();
+            nextJoin.getAndSet(new CompletableFuture<>()).complete(null);
             FailoverWarmUp.begin();
         }
     }

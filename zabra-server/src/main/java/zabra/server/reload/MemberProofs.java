@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import zabra.network.sasl.QuorumLogins;
 import zabra.peer.Peer;
 import zabra.server.ensemble.EnsembleMember;
@@ -27,8 +29,7 @@ import zabra.server.survey.Survey;
  */
 public final class MemberProofs {
     private static final int PROBE_SECONDS = 4;
-    private static final int REJOIN_POLLS = 250;
-    private static final int POLL_MILLIS = 20;
+    private static final int REJOIN_SECONDS = 5;
 
     private final PresentSettings present;
     private final EnsembleMember member;
@@ -208,17 +209,18 @@ public final class MemberProofs {
             throws InterruptedException {
         boolean renews =
                 LinkModes.of(after.config()).connectsOtherwiseThan(LinkModes.of(present.get()));
-        long joins = member.joinCount();
+        CompletableFuture<Void> joined = member.nextJoin();
         boolean follows = peer.view().serving() && !status.leads();
         change.run();
-        for (int poll = 0; renews && follows && member.joinCount() == joins; poll++) {
-            if (poll == REJOIN_POLLS) {
-                return Optional.of(
-                        "The server has applied the change, but has not rejoined its leader yet."
-                                + " See zabra status.");
+        try {
+            if (renews && follows) {
+                joined.get(REJOIN_SECONDS, TimeUnit.SECONDS);
             }
-            Thread.sleep(POLL_MILLIS);
+            return Optional.empty();
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.of(
+                    "The server has applied the change, but has not rejoined its leader yet. See"
+                            + " zabra status.");
         }
-        return Optional.empty();
     }
 }
