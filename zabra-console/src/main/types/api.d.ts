@@ -26,6 +26,8 @@ type Member = {
   zxid?: string;
   behind?: number;
   counters?: MemberReport;
+  mayStop: "yes" | "no" | "unknown";
+  stopFindings: string[];
 };
 type Severity = "ok" | "unknown" | "warning" | "critical";
 type Finding = { severity: Severity; id: string; about: string; text: string; remedy: string; accepted: boolean };

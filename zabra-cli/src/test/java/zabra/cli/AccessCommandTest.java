@@ -197,7 +197,7 @@ class AccessCommandTest {
         Files.writeString(home.resolve("rules"), "protect /");
         succeed("access apply ~/rules ~/1.cfg");
         assertThat(run("status ~/1.cfg").out()).contains("on trial until", "and then none");
-        assertThat(run("check ~/1.cfg").out()).contains("Access rules: 0 blocks for /");
+        assertThat(run("check ~/1.cfg --json").out()).contains("Access rules: 0 blocks for /");
         assertThat(succeed("access confirm ~/1.cfg")).contains("Refused during the trial: nothing");
     }
 

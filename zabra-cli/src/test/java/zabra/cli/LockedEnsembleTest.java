@@ -128,7 +128,7 @@ final class LockedEnsembleTest {
                 .contains("Any one zone may fail", servers.address(3))
                 .doesNotContain("[server-");
         assertThat(succeed("ensemble")).contains(servers.address(3), "Any server may fail");
-        assertThat(servers.runLocally("check --local").out()).contains("myid 2", "myid 3");
+        assertThat(servers.runLocally("check --json --local").out()).contains("myid 2", "myid 3");
         REPORTS.forEach(
                 line -> assertThat(succeed(line + " --json")).contains("\"complete\":true"));
         assertThat(zxid()).isEqualTo(before);

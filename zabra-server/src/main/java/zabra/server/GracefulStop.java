@@ -15,6 +15,7 @@ import zabra.server.config.ServerConfig;
 import zabra.server.ports.HttpPorts;
 import zabra.server.run.Fatal;
 import zabra.server.scaling.VoterScaling;
+import zabra.server.survey.ReportSource;
 
 /**
  * The steps that let a server stop without a failover and without losing replies. A failed server
@@ -57,7 +58,7 @@ final class GracefulStop {
     }
 
     /** Serves until the other voters can continue without this one. */
-    void awaitOtherVoters(Optional<VoterScaling> scaling, HttpPorts pages) {
+    void awaitOtherVoters(Optional<VoterScaling> scaling, HttpPorts pages, ReportSource members) {
         EnsembleConfig ensemble = config.ensemble().orElse(null);
         if (ensemble == null || ensemble.observer() || fatal.isEnding()) {
             return;
@@ -66,7 +67,7 @@ final class GracefulStop {
         scaling.ifPresent(
                 voters -> voters.awaitRemoval(pauses(Math.max(REMOVAL_SECONDS, seconds))));
         if (seconds > 0) {
-            pages.awaitOtherVoters(ensemble, pauses(seconds));
+            pages.awaitOtherVoters(ensemble, members, pauses(seconds));
         }
     }
 

@@ -386,7 +386,8 @@ public final class ZabraServer implements AutoCloseable {
 
     private Forecast newForecast(Certificates certificates) {
         NextStart next = new NextStart(settings, status, disks, certificates);
-        return new Forecast(peer, status, disks, next, environment.clock());
+        return new Forecast(
+                peer, status, disks, next, config.sessions().tickMillis(), environment.clock());
     }
 
     private Dispatcher newDispatcher(TreeBrowser browser) {
@@ -497,7 +498,8 @@ public final class ZabraServer implements AutoCloseable {
             pages.startConsole(config, console.get().pages());
         }
         pages.startAdmin(admin);
-        parts.push(() -> stop.awaitOtherVoters(scaling, pages));
+        parts.push(
+                () -> stop.awaitOtherVoters(scaling, pages, dispatcher.membersFor(Caller.MEMBER)));
         parts.push(events.audit()::stopping);
     }
 

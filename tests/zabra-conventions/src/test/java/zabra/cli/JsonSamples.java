@@ -47,7 +47,7 @@ final class JsonSamples {
             ask: srvr -s SERVER
             backup-key: ~/key
             backup: ~/1.cfg --to ~/store --once
-            status: -s SERVER --accept=ensemble-fragile,tree-open,purge-off,tls-off,join-open,disk-unguarded,reconfig-off,capacity-disk,server-disk-slow,server-details-unknown,backup-unknown
+            status: -s SERVER --accept=ensemble-fragile,tree-open,purge-off,tls-off,join-open,disk-unguarded,reconfig-off,capacity-disk,server-disk-slow,server-details-unknown
             backups: ~/store --max-age 1h
             verify: ~/store --max-age 1h
             diff: /app --from ~/store --since 0x100000001

@@ -36,6 +36,8 @@ final class InnerPackagesTest {
                     Map.entry("peer.durable", ""),
                     Map.entry("peer.network", "ensemble"),
                     Map.entry("server.monitoring", ""),
+                    Map.entry("server.findings", ""),
+                    Map.entry("server.verdict", "findings reports survey"),
                     Map.entry("server.words", "monitoring config"),
                     Map.entry("server.prometheus", "monitoring"),
                     Map.entry("server.jmx", "monitoring config log"),

@@ -26,11 +26,15 @@ import zabra.tools.check.Preflight;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.data.BackupTool;
 
-/** Finds problems that block a move from ZooKeeper to Zabra, or back. */
+/** Finds problems that block a stop, a start, or a move from ZooKeeper to Zabra and back. */
 @Command(
         name = "check",
         description = {
-            "Finds what blocks a move from ZooKeeper to Zabra, or back.",
+            "Says whether a server may stop, and whether it would start again.",
+            "",
+            "Run it with the server's zoo.cfg before you stop that server, and with --wait after"
+                + " the start. It also finds what blocks a move from ZooKeeper to Zabra, or back."
+                + " When all servers run Zabra, it prints only problems; --json has everything.",
             "",
             "It changes nothing. It checks a zoo.cfg with the files and servers that it names, or a"
                     + " data directory, a backup, or running servers. The servers may be running."
@@ -45,7 +49,8 @@ import zabra.tools.data.BackupTool;
         footer = {
             "",
             "Examples:",
-            "  zabra check zoo.cfg",
+            "  zabra check zoo.cfg              before the stop",
+            "  zabra check --wait=60 zoo.cfg    after the start",
             "  zabra check --log=/var/log/zookeeper /var/lib/zookeeper",
             "  zabra check zk1:2181,zk2:2181,zk3:2181"
         })

@@ -206,7 +206,7 @@ public final class EnsembleCommand extends Subcommand {
         } else {
             members.print(report.out());
         }
-        return status.hasQuorum() ? 0 : 1;
+        return members.hasQuorum() ? 0 : 1;
     }
 
     private int show(ChangeRunner.DryRun run) {

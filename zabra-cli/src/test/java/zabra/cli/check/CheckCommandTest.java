@@ -323,7 +323,7 @@ class CheckCommandTest {
                         ZabraServer.start(
                                 ConfigReader.ofThisProcess().read(file, List.of()).config()));
             }
-            assertThat(check("--wait=60", file)).as(out::toString).isZero();
+            assertThat(check("--wait=60", "--json", file)).as(out::toString).isZero();
             assertThat(out.toString()).contains("Zabra, leader");
             assertThat(check("127.0.0.1:" + ports.get(6))).as("without a certificate").isOne();
             assertThat(check("--set=sslQuorum=" + !sslQuorum, file))

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.network.tls.PortMode;
 import zabra.peer.Peer;
@@ -37,6 +38,7 @@ import zabra.server.verdict.Findings;
  */
 public final class OwnFacts {
     private static final long SLOW_MILLIS = 1_000;
+    private static final int NAMES_MAX = 5;
 
     /** A server counts as serving only while a client with this session timeout gets answers. */
     private static final int SESSION_MILLIS = 6_000;
@@ -92,7 +94,7 @@ public final class OwnFacts {
     }
 
     /**
-     * For each finding about the next failure, whether it is open and not accepted. It does not
+     * For each finding that predicts a failure, whether it is open and not accepted. It does not
      * wait.
      */
     public Map<String, Boolean> hiddenFaults() {
@@ -101,13 +103,11 @@ public final class OwnFacts {
                         ? List.of()
                         : forecast.findings().stream().map(Finding::id).toList();
         Map<String, Boolean> open = new TreeMap<>();
-        Stream.of(
-                        FindingKind.RESTART_FAILS,
-                        FindingKind.RESTART_DIFFERS,
-                        FindingKind.RESTART_UNKNOWN,
-                        FindingKind.SERVER_DISK_FAILS)
-                .map(FindingKind::id)
+        Stream.of(FindingKind.RESTART_FAILS.id(), FindingKind.SERVER_DISK_FAILS.id())
                 .forEach(id -> open.put(id, found.contains(id)));
+        // These findings predict no failure. Their series stay for the dashboards of release 0.5.0.
+        Stream.of(FindingKind.RESTART_DIFFERS.id(), FindingKind.RESTART_UNKNOWN.id())
+                .forEach(id -> open.put(id, false));
         open.put(
                 FindingKind.ENSEMBLE_LINK.id(),
                 forecast.links().stream().anyMatch(ServerFacts.Link::fails));
@@ -156,6 +156,7 @@ public final class OwnFacts {
                         seen.flatMap(Seen::backup),
                         lastBackup.store(),
                         forecast.links(),
+                        forecast.followers(),
                         Optional.of(logWaitMillis()),
                         config.get().ensemble().map(own -> own.self().toString()).orElse("")),
                 found.stream().map(OwnFinding::of).toList(),
@@ -237,16 +238,9 @@ public final class OwnFacts {
                     FindingKind.SERVER_MEMORY_FULL.found(
                             "The memory is full, so writes that add data are refused."));
         }
-        long busyMillis = logWaitMillis();
-        if (busyMillis > Math.max(SLOW_MILLIS, config.get().storage().fsyncWarningMillis())) {
-            found.add(
-                    FindingKind.SERVER_DISK_SLOW.found(
-                            "The log has been waiting for the disk for "
-                                    + Finding.duration(busyMillis)
-                                    + ". Writes wait if the quorum needs this server."));
-        }
+        slowDisk().ifPresent(found::add);
         long readMillis = disk.runningMillis();
-        if (readMillis > SLOW_MILLIS) {
+        if (readMillis > Forecast.HANGING_MILLIS) {
             found.add(
                     FindingKind.SERVER_DISK_FAILS.found(
                             "A read of dataDir has been waiting for the disk for "
@@ -260,13 +254,53 @@ public final class OwnFacts {
         if (disks.lacksLog()) {
             found.add(LogFindings.waiting());
         } else if (damage.damagedFiles() > 0 || damage.isUnrepaired()) {
-            found.add(
-                    FindingKind.SERVER_DAMAGED.found(
-                            "Snapshots or logs are damaged.",
-                            "Check the disk. The server's log names the files. When a new snapshot"
-                                + " covers the damage, delete a damaged snapshot, and leave a"
-                                + " damaged log to the purge: docs/operations.md#damaged-files"));
+            found.add(damaged());
         }
         return found;
+    }
+
+    /** A disk on which each sync is slow is also slow when a sync has just begun. */
+    private Optional<Finding> slowDisk() {
+        long slowMillis = Math.max(SLOW_MILLIS, config.get().storage().fsyncWarningMillis());
+        long busyMillis = logWaitMillis();
+        long lastMillis = disks.stats().recentSyncMillis();
+        if (Math.max(busyMillis, lastMillis) <= slowMillis) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                FindingKind.SERVER_DISK_SLOW.found(
+                        (busyMillis > slowMillis
+                                        ? "The log has been waiting for the disk for "
+                                                + Finding.duration(busyMillis)
+                                        : "The last sync of the log has taken "
+                                                + Finding.duration(lastMillis))
+                                + ". Writes wait if the quorum needs this server."));
+    }
+
+    private Finding damaged() {
+        List<String> names = damage.damagedNames();
+        if (damage.isUnrepaired() || names.isEmpty()) {
+            return FindingKind.SERVER_DAMAGED.found(
+                    "Snapshots or logs are damaged. The server's log names the files.");
+        }
+        List<String> snapshots =
+                names.stream().filter(name -> name.startsWith("snapshot.")).toList();
+        return FindingKind.SERVER_DAMAGED.found(
+                "These files are damaged: "
+                        + firstOf(names)
+                        + ". The server does not need them for a restart.",
+                "Check the disk."
+                        + (snapshots.isEmpty()
+                                ? ""
+                                : " Delete " + firstOf(snapshots) + " in version-2 of dataDir.")
+                        + (snapshots.size() == names.size()
+                                ? ""
+                                : " Delete no log file: the purge removes it later."));
+    }
+
+    private static String firstOf(List<String> names) {
+        return names.stream()
+                .limit(NAMES_MAX)
+                .collect(Collectors.joining(", ", "", names.size() > NAMES_MAX ? ", ..." : ""));
     }
 }

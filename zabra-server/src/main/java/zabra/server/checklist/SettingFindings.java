@@ -49,11 +49,17 @@ final class SettingFindings {
 
     private static void checkMember(
             ServerConfig config, EnsembleConfig ensemble, List<Finding> found) {
-        if (config.identity().cluster().isEmpty()
-                || (!ensemble.mayBegin() && config.storage().recovery().autocreate())) {
+        boolean unnamed = config.identity().cluster().isEmpty();
+        boolean votesEmpty = !ensemble.mayBegin() && config.storage().recovery().autocreate();
+        if (unnamed || votesEmpty) {
+            String missing =
+                    unnamed
+                            ? "Set the same cluster.name on all servers."
+                            : "Set db.autocreate=agreed.";
             found.add(
                     FindingKind.DISK_UNGUARDED.found(
-                            "A server that starts with an empty or wrong disk can lose writes."));
+                            "A server that starts with an empty or wrong disk can lose writes.",
+                            unnamed && votesEmpty ? FindingKind.DISK_UNGUARDED.advice() : missing));
         }
         if (admitsStrangers(ensemble.ports())) {
             found.add(

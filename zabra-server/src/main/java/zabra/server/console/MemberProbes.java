@@ -1,15 +1,18 @@
 package zabra.server.console;
 
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
 import zabra.network.client.SrvrClient;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
@@ -22,34 +25,39 @@ import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.operations.Operations;
 import zabra.server.reports.ServerFacts;
+import zabra.server.survey.ClientAddresses;
 import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Counters;
 import zabra.server.survey.MemberStatus.Mode;
+import zabra.server.survey.MemberStatus.Obstacle;
+import zabra.server.survey.Roster;
+import zabra.server.survey.Roster.Sighting;
 import zabra.server.survey.Survey;
 
 /**
  * Asks the members for their state: Zabra at its quorum port for its facts, and ZooKeeper and older
- * releases with {@code srvr}. It asks only while a page is open. Thread-safe.
+ * releases with {@code srvr}. As in the commands, {@link ClientAddresses} says where to ask, and
+ * {@link Roster} says whose answer has come. It asks only while a page is open. Thread-safe.
  */
 final class MemberProbes {
     /** Pages share an answer for this long. */
     private static final long PERIOD_MILLIS = 250;
 
-    /** A member that takes longer counts as silent. */
+    /** A member that takes longer counts as late. Its question goes on until it fails. */
     private static final long PATIENCE_MILLIS = 1_000;
 
     /** A member that was silent so recently does not delay the others again. */
-    private static final int SILENCE_MILLIS = 2_500;
+    private static final int SILENCE_MILLIS = 6_000;
 
     /** The leader answers first, so that the time between two answers does not look like lag. */
     private static final long HEAD_START_MILLIS = 100;
 
-    /** One question to a member, and the answer to the one before if that was silence. */
+    /** One question to a member, and what a page shows while that question runs. */
     private record Probe(
-            long millis, CompletableFuture<MemberStatus> answer, Optional<MemberStatus> silence) {
-        /** A silent member does not delay the answers of the others again. */
-        MemberStatus await() {
-            return silence.isPresent() ? answer.getNow(silence.get()) : answer.join();
+            long millis,
+            CompletableFuture<Optional<Sighting>> answer,
+            CompletableFuture<Optional<Sighting>> inTime) {
+        Optional<Sighting> await() {
+            return answer.isDone() ? answer.join() : inTime.join();
         }
     }
 
@@ -99,60 +107,100 @@ final class MemberProbes {
     MemberStatus alone() {
         return facts(dispatcher.ownId())
                 .map(facts -> MemberStatus.of(facts, "", clock.monotonicMillis()))
-                .orElseGet(() -> MemberStatus.of(0, "", Mode.SILENT, ""));
+                .orElseGet(() -> MemberStatus.late(0, ""));
     }
 
     /** The status of each member, after about a second at most. */
     List<MemberStatus> ask(QuorumStatus quorum) {
-        Map<Long, Member> members = quorum.membership().members();
-        Member leader = members.get(quorum.leaderId());
+        Membership all = quorum.membership();
+        Member leader = all.members().get(quorum.leaderId());
         if (leader != null) {
-            Survey.within(HEAD_START_MILLIS, null, recent(leader)::await);
+            Survey.within(HEAD_START_MILLIS, null, recent(leader, all)::await);
         }
-        List<Probe> all = members.values().stream().map(this::recent).toList();
-        return all.stream().map(Probe::await).toList();
+        List<Probe> asked =
+                all.members().values().stream().map(member -> recent(member, all)).toList();
+        return Roster.match(
+                all.members().keySet(),
+                asked.stream().flatMap(probe -> probe.await().stream()).toList(),
+                _ -> "its client address is unknown");
     }
 
-    private synchronized Probe recent(Member member) {
+    private synchronized Probe recent(Member member, Membership all) {
         long now = clock.monotonicMillis();
         Probe last = probes.get(member.sid());
         if (last != null && (!last.answer.isDone() || now - last.millis < PERIOD_MILLIS)) {
             return last;
         }
-        Optional<MemberStatus> silence =
+        CompletableFuture<Optional<Sighting>> answer = Survey.start(() -> probe(member, all));
+        Optional<Sighting> silence =
                 Optional.ofNullable(last)
                         .filter(before -> now - before.millis < SILENCE_MILLIS)
-                        .map(before -> before.answer.join())
-                        .filter(before -> before.mode() == Mode.SILENT);
-        CompletableFuture<MemberStatus> answer =
-                Survey.start(() -> probe(member))
-                        .completeOnTimeout(
-                                withoutReport(member, Mode.SILENT),
-                                PATIENCE_MILLIS,
-                                TimeUnit.MILLISECONDS);
-        probes.put(member.sid(), new Probe(now, answer, silence));
+                        .flatMap(before -> before.answer.join())
+                        .filter(before -> before.status().mode() == Mode.SILENT);
+        MemberStatus late = MemberStatus.late(member.sid(), place(member, clientPort()));
+        probes.put(
+                member.sid(),
+                new Probe(
+                        now,
+                        answer,
+                        silence.isPresent()
+                                ? CompletableFuture.completedFuture(silence)
+                                : answer.copy()
+                                        .completeOnTimeout(
+                                                at(member, OptionalLong.empty(), late),
+                                                PATIENCE_MILLIS,
+                                                TimeUnit.MILLISECONDS)));
         return probes.get(member.sid());
     }
 
-    private MemberStatus probe(Member member) {
+    private static Optional<Sighting> at(Member member, OptionalLong reported, MemberStatus seen) {
+        return Optional.of(new Sighting(OptionalLong.of(member.sid()), reported, seen));
+    }
+
+    /** Empty if the member has no address at which the console can ask it. */
+    private Optional<Sighting> probe(Member member, Membership all) {
         long sid = member.sid();
-        boolean expected = withFacts.contains(sid) || sid == dispatcher.ownId();
+        boolean isOwn = sid == dispatcher.ownId();
+        boolean expected = withFacts.contains(sid) || isOwn;
         CompletableFuture<Optional<ServerFacts>> call = Survey.start(() -> facts(sid));
         if (!expected) {
             // ZooKeeper's quorum port may never answer, and srvr needs time, too.
             call.completeOnTimeout(Optional.empty(), PATIENCE_MILLIS / 2, TimeUnit.MILLISECONDS);
         }
         Optional<ServerFacts> facts = call.join();
+        String place =
+                place(
+                        member,
+                        facts.flatMap(told -> told.state().ports())
+                                .flatMap(ports -> ports.of(securePort))
+                                .orElse(clientPort()));
         if (facts.isPresent()) {
-            return MemberStatus.of(facts.get(), place(member), clock.monotonicMillis());
+            return at(
+                    member,
+                    OptionalLong.of(facts.get().sid()),
+                    MemberStatus.of(facts.get(), place, clock.monotonicMillis()));
         }
-        Optional<PeerAddress> address = address(member);
-        Optional<String> text = address.flatMap(client.get()::ask);
-        if (text.isPresent()) {
+        if (isOwn) {
+            return at(member, OptionalLong.empty(), MemberStatus.late(sid, place));
+        }
+        Optional<PeerAddress> address = address(member, all);
+        if (address.isEmpty() && !expected) {
+            return Optional.empty();
+        }
+        MemberStatus seen =
+                address.flatMap(client.get()::ask)
+                        .filter(text -> !expected || !text.isEmpty())
+                        .map(text ->
+                                MemberStatus.of(
+                                        new WordAnswer(text), place, clock.monotonicMillis()))
+                        .orElseGet(() -> MemberStatus.of(sid, place, Mode.SILENT, ""));
+        if (seen.isZooKeeper()) {
             withFacts.remove(sid);
-            return parse(member, text.get());
         }
-        return withoutReport(member, address.isPresent() || expected ? Mode.SILENT : Mode.UNKNOWN);
+        return at(
+                member,
+                OptionalLong.empty(),
+                seen.hasAnswered() && withFacts.contains(sid) ? seen.with(Obstacle.LATE) : seen);
     }
 
     private Optional<ServerFacts> facts(long sid) {
@@ -162,68 +210,29 @@ final class MemberProbes {
         return facts;
     }
 
-    private MemberStatus parse(Member member, String text) {
-        WordAnswer answer = new WordAnswer(text);
-        long received = answer.number("Received").orElse(-1);
-        long connections = answer.number("Connections").orElse(-1);
-        if (!answer.mode().matches("[a-z-]+")
-                || answer.zxid().isEmpty()
-                || received < 0
-                || connections < 0) {
-            return withoutReport(member, answer.isNotServing() ? Mode.SEARCHING : Mode.UNKNOWN);
-        }
-        // One of the connections is ours.
-        int others = Math.clamp(connections - 1, 0, Integer.MAX_VALUE);
-        return new MemberStatus(
-                member.sid(),
-                place(member),
-                Mode.of(answer.mode()),
-                answer.mode(),
-                answer.zxid().getAsLong(),
-                new Counters(others, received, clock.monotonicMillis()),
-                MemberStatus.version(answer.build()),
-                "",
-                false,
-                Optional.empty());
+    /** A member whose line names no port probably has the port of this server. */
+    private int clientPort() {
+        return securePort ? status.secureClientPort() : status.clientPort();
     }
 
-    private MemberStatus withoutReport(Member member, Mode mode) {
-        String why =
-                mode == Mode.UNKNOWN ? "its client port is unknown, or refuses the console" : "";
-        return MemberStatus.of(member.sid(), place(member), mode, why);
-    }
-
-    /** A member's client address, or else its host. */
-    private String place(Member member) {
-        return address(member)
-                .map(PeerAddress::toString)
-                .orElse(member.endpoints().getFirst().host());
+    private String place(Member member, int port) {
+        InetSocketAddress address = ClientAddresses.of(member, Math.max(0, port), securePort);
+        return address.getPort() == 0 ? address.getHostString() : ClientAddresses.text(address);
     }
 
     /**
-     * Where a member serves clients. If its line names no port, a member on another host probably
-     * has the same port as this one.
+     * Empty if the address is unknown, or is that of this server, because {@code srvr} names no
+     * server.
      */
-    private Optional<PeerAddress> address(Member member) {
-        PeerAddress quorum = member.endpoints().getFirst().quorumAddress();
-        Optional<PeerAddress> named = securePort ? member.secureClient() : member.client();
-        if (named.isPresent()) {
-            boolean usable =
-                    !named.get().isWildcard() && (!named.get().isLoopback() || quorum.isLoopback());
-            return usable ? named : Optional.of(new PeerAddress(quorum.host(), named.get().port()));
-        }
-        int port = securePort ? status.secureClientPort() : status.clientPort();
-        boolean sharesHost =
-                quorum.isLoopback()
-                        || status.member().orElseThrow().membership().members().values().stream()
-                                .anyMatch(other ->
-                                        other.sid() != member.sid()
-                                                && other.endpoints()
-                                                        .getFirst()
-                                                        .host()
-                                                        .equals(quorum.host()));
-        return port < 0 || sharesHost
-                ? Optional.empty()
-                : Optional.of(new PeerAddress(quorum.host(), port));
+    private Optional<PeerAddress> address(Member member, Membership all) {
+        return Optional.ofNullable(
+                        ClientAddresses.of(all, Math.max(0, clientPort()), securePort)
+                                .get(member.sid()))
+                .filter(at ->
+                        at.getPort() > 0
+                                && !(isLoopback(at.getHostString())
+                                        && at.getPort() == clientPort()
+                                        && !member.hasClientAddress()))
+                .map(at -> new PeerAddress(at.getHostString(), at.getPort()));
     }
 }

@@ -91,7 +91,7 @@ public final class Scrubber implements AutoCloseable {
             present.addAll(logs.list());
             synchronized (this) {
                 present.retainAll(known);
-                stats.countDamaged(present.size());
+                stats.setDamaged(present);
             }
         }
     }
@@ -138,7 +138,7 @@ public final class Scrubber implements AutoCloseable {
         storage.countSetAside();
         synchronized (this) {
             known = damaged.keySet();
-            stats.passed(damaged.size());
+            stats.passed(known);
         }
     }
 

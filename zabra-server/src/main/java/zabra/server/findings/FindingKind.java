@@ -70,7 +70,8 @@ public enum FindingKind {
             StopRule.ENDANGERS,
             "after the loss of the named server or zone, the others may be unable to elect a"
                     + " leader, to commit or to take the clients",
-            "Mend the connections and disks below before you stop a named server."),
+            "Mend the connections and disks that the other findings name. Until then, do not stop"
+                    + " these servers."),
     ENSEMBLE_LINK(
             "ensemble-link",
             Scope.STATUS,

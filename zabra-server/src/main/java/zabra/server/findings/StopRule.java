@@ -20,6 +20,11 @@ public enum StopRule {
         this.meaning = meaning;
     }
 
+    /** Whether the other servers must be a quorum without the server that has the finding. */
+    public boolean discounts() {
+        return this == DISCOUNTS || this == DISQUALIFIES;
+    }
+
     /** For the manual, in Markdown. */
     public String meaning() {
         return meaning;

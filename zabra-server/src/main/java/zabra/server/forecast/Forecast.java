@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import zabra.network.timer.PeriodicTask;
@@ -25,18 +26,22 @@ import zabra.storage.FailureText;
  */
 public final class Forecast implements AutoCloseable {
 
+    /** A disk that is only busy answers sooner. */
+    public static final long HANGING_MILLIS = 10_000;
+
     private static final Duration TICK = Duration.ofSeconds(2);
 
     /** A proof may take eight seconds before the last one is too old. */
     private static final long GOOD_MILLIS = 50_000;
 
     private static final long BAD_MILLIS = 10_000;
-    private static final long HANGING_MILLIS = 10_000;
+
     private static final long CLOSE_MILLIS = 500;
 
     private final PeriodicTask timer = new PeriodicTask("zabra-forecast");
     private final NextStart nextStart;
     private final LinkEvidence links;
+    private final HeardFollowers followers;
     private final SharedRead<List<Finding>> restart;
 
     /** The problem of the last write, or the empty string. */
@@ -48,11 +53,17 @@ public final class Forecast implements AutoCloseable {
     private final long startedMillis;
 
     public Forecast(
-            Peer peer, ServerStatus status, ServerStorage storage, NextStart start, Clock clock) {
+            Peer peer,
+            ServerStatus status,
+            ServerStorage storage,
+            NextStart start,
+            long tickMillis,
+            Clock clock) {
         this.clock = clock;
         nextStart = start;
         startedMillis = clock.monotonicMillis();
         links = new LinkEvidence(peer, status, clock);
+        followers = new HeardFollowers(peer, status, tickMillis, clock);
         restart = new SharedRead<>(start::check, clock);
         write = new SharedRead<>(() -> tryWrite(storage), clock);
     }
@@ -72,6 +83,7 @@ public final class Forecast implements AutoCloseable {
 
     private void tick() {
         var _ = links.refresh(GOOD_MILLIS, BAD_MILLIS);
+        var _ = followers.refresh();
         repeat(restart, found -> found.getFirst().severity() == Finding.Severity.OK);
         if (clock.monotonicMillis() - startedMillis >= GOOD_MILLIS) {
             repeat(write, String::isEmpty);
@@ -98,6 +110,8 @@ public final class Forecast implements AutoCloseable {
     /** Renews the evidence that needs no write, for somebody who asks now. */
     public void refresh(long timeoutMillis) {
         CompletableFuture<?> checked = restart.within(timeoutMillis);
+        // The replica counts before it answers the question for the links.
+        var _ = followers.refresh();
         try {
             links.ask(timeoutMillis);
         } catch (InterruptedException e) {
@@ -117,6 +131,11 @@ public final class Forecast implements AutoCloseable {
         return links.results();
     }
 
+    /** The servers that this leader has just heard. */
+    public Optional<List<Long>> followers() {
+        return followers.ids();
+    }
+
     /** The findings about the next restart and the disks. It does not wait. */
     public List<Finding> findings() {
         List<Finding> found =
@@ -126,8 +145,7 @@ public final class Forecast implements AutoCloseable {
                                         List.of(
                                                 Findings.restartUnknown(
                                                         "the check has not finished",
-                                                        "Ask again. If this lasts, look at its"
-                                                                + " disks and at DNS."))));
+                                                        FindingKind.RESTART_UNKNOWN.advice()))));
         long waiting = write.runningMillis();
         String problem =
                 waiting > HANGING_MILLIS

@@ -20,7 +20,7 @@ final class LinkEvidence {
 
     private static final long ASKED_BAD_MILLIS = 500;
 
-    /** A question waits this long for a result that would replace an earlier one. */
+    /** A question waits this long for a result that would replace a recent one. */
     private static final long REFRESH_MILLIS = 300;
 
     private static final long POLL_MILLIS = 20;
@@ -73,10 +73,15 @@ final class LinkEvidence {
     }
 
     private boolean isAwaited(LinkProbes.State state, long timeoutMillis) {
+        long now = clock.monotonicMillis();
+        boolean recent =
+                state.result()
+                        .filter(last ->
+                                now - last.beganAt() + timeoutMillis
+                                        <= ServerFacts.STOP_EVIDENCE_MILLIS_MAX)
+                        .isPresent();
         return state.runsSince().stream()
-                .anyMatch(since ->
-                        clock.monotonicMillis() - since
-                                < (state.result().isPresent() ? REFRESH_MILLIS : timeoutMillis));
+                .anyMatch(since -> now - since < (recent ? REFRESH_MILLIS : timeoutMillis));
     }
 
     /** The results that are recent enough for a prediction. */

@@ -1,9 +1,11 @@
 package zabra.server.health;
 
 import zabra.network.http.HttpAnswer;
+import zabra.protocol.WordAnswer;
+import zabra.server.survey.MemberStatus;
 
 /** Whether a voter serves, as another one sees it. */
-enum Readiness {
+public enum Readiness {
     /** It serves, and nobody told it to stop. */
     READY,
     /** It was asked to stop, and still serves. */
@@ -31,7 +33,8 @@ enum Readiness {
      * @param answer what it says to {@code srvr}; empty if it has closed the connection
      */
     static Readiness ofSrvr(String answer) {
-        if (answer.contains("\nMode: leader") || answer.contains("\nMode: follower")) {
+        MemberStatus.Mode mode = MemberStatus.Mode.of(new WordAnswer(answer).mode());
+        if (mode == MemberStatus.Mode.LEADING || mode == MemberStatus.Mode.FOLLOWING) {
             return READY;
         }
         return answer.isEmpty() ? AWAY : IDLE;

@@ -27,7 +27,7 @@ public record VoterPages(long self, Membership membership, int port, HttpClient 
     }
 
     /** Whether each voter serves. May block for seconds. */
-    Map<Long, Readiness> readiness() {
+    public Map<Long, Readiness> readiness() {
         return askAll(
                 voter -> page(voter, "/readyz").map(Readiness::of).orElseGet(() -> bySrvr(voter)),
                 Readiness.AWAY);

@@ -278,8 +278,8 @@ public final class DeclaredMetrics {
         t.byKey(s -> s.status.hiddenFaults())
                 .own(
                         "hidden_fault",
-                        "1 while this server has that [finding about the next"
-                                + " failure](status.md#what-healthy-predicts)")
+                        "1 while this server predicts that a [failover, restart or restore would"
+                                + " fail](status.md#what-healthy-predicts)")
                 .flag(open -> open);
     }
 

@@ -38,11 +38,14 @@ import zabra.server.config.TlsConfig;
 import zabra.server.health.HealthPages;
 import zabra.server.health.Liveness;
 import zabra.server.health.StopWait;
+import zabra.server.health.VoterFacts;
 import zabra.server.health.VoterLists;
 import zabra.server.health.VoterPages;
+import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.prometheus.PrometheusReport;
 import zabra.server.run.Fatal;
+import zabra.server.survey.ReportSource;
 
 /**
  * The HTTP ports: health, metrics, the admin server and the console. The first two open before the
@@ -291,11 +294,19 @@ public final class HttpPorts implements AutoCloseable {
      *
      * @param pause waits a moment; false if the server has waited long enough
      */
-    public void awaitOtherVoters(EnsembleConfig ensemble, BooleanSupplier pause) {
+    public void awaitOtherVoters(
+            EnsembleConfig ensemble, ReportSource members, BooleanSupplier pause) {
         if (status != null) {
-            Membership now = status.member().orElseThrow().membership();
+            QuorumStatus own = status.member().orElseThrow();
+            Membership now = own.membership();
             VoterPages others = new VoterPages(ensemble.sid(), now, healthPort, client());
-            new StopWait(ensemble.sid(), now, others, health).await(pause);
+            new StopWait(
+                            ensemble.sid(),
+                            now,
+                            others::readiness,
+                            new VoterFacts(own, members)::ask,
+                            health)
+                    .await(pause);
         }
     }
 

@@ -37,12 +37,16 @@ public record ServerFacts(
     /** Older evidence supports no prediction. */
     public static final long EVIDENCE_MILLIS_MAX = 60_000;
 
+    /** A server stops right after a verdict, so a verdict needs newer evidence. */
+    public static final long STOP_EVIDENCE_MILLIS_MAX = 15_000;
+
     /**
      * Releases before 0.5.0 tell only the backup.
      *
      * @param backup the last backup of this server's files
      * @param store what that backup has last said about its store
      * @param links only a leader has them
+     * @param followers the servers that a leader has just heard; empty before release 0.6.0
      * @param logWaitMillis how long the log has been waiting for its disk
      * @param ownLine the value of its own server line; empty for a standalone server
      */
@@ -50,13 +54,20 @@ public record ServerFacts(
             Optional<Backup> backup,
             Optional<Store> store,
             List<Link> links,
+            Optional<List<Long>> followers,
             Optional<Long> logWaitMillis,
             String ownLine) {
         public static final Evidence NONE =
-                new Evidence(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), "");
+                new Evidence(
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        "");
     }
 
-    /** Whether a restore would take the store without a question. */
+    /** Whether the store is ready for a restore. */
     public record Store(boolean restorable, long ageMillis) {}
 
     /**
@@ -130,6 +141,11 @@ public record ServerFacts(
     /** Whether the server proves its links and its restart. Releases before 0.5.0 do not. */
     public boolean predicts() {
         return evidence.logWaitMillis.isPresent();
+    }
+
+    /** Whether the server has not read its disk or its tree in time. */
+    public boolean hasTimedOut() {
+        return !complete && predicts();
     }
 
     public boolean hasFound(FindingKind kind) {

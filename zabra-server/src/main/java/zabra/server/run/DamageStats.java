@@ -1,22 +1,28 @@
 package zabra.server.run;
 
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What a server knows about damage to its files. Thread-safe. */
 public final class DamageStats {
     private final LongAdder passes = new LongAdder();
-    private volatile int damagedFiles;
+    private volatile List<String> damaged = List.of();
     private volatile int setAsideFiles;
     private volatile boolean unrepaired;
 
-    /** Records a complete pass over all files, and the number of damaged ones. */
-    public void passed(int damaged) {
-        damagedFiles = damaged;
+    /** Records a complete pass over all files, and the names of the damaged ones. */
+    public void passed(Set<String> names) {
+        setDamaged(names);
         passes.increment();
     }
 
-    public void countDamaged(int files) {
-        damagedFiles = files;
+    public void setDamaged(Set<String> names) {
+        damaged = names.stream().sorted().toList();
+    }
+
+    public List<String> damagedNames() {
+        return damaged;
     }
 
     public long passes() {
@@ -24,7 +30,7 @@ public final class DamageStats {
     }
 
     public int damagedFiles() {
-        return damagedFiles;
+        return damaged.size();
     }
 
     public void countSetAside(int files) {

@@ -1,5 +1,6 @@
 package zabra.server.run;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import zabra.peer.stats.Distribution;
 
@@ -17,6 +18,7 @@ public final class DiskStats {
     private final Durations logLoads = new Durations();
     private final LongAdder slowSyncs = new LongAdder();
     private volatile long lastSyncMillis = -1;
+    private volatile long lastSyncEndNanos;
     private final LongAdder failedSnapshots = new LongAdder();
     private final LongAdder damagedSnapshots = new LongAdder();
     private final DamageStats damage = new DamageStats();
@@ -84,6 +86,7 @@ public final class DiskStats {
     }
 
     void synced(long nanos, int txns) {
+        lastSyncEndNanos = System.nanoTime();
         lastSyncMillis = nanos / 1_000_000;
         syncs.add(nanos);
         flushed.add(nanos / 1000);
@@ -94,6 +97,13 @@ public final class DiskStats {
     /** How long the last sync took; -1 before the first. */
     public long lastSyncMillis() {
         return lastSyncMillis;
+    }
+
+    /** The same; -1 if that sync has ended more than five seconds ago. */
+    public long recentSyncMillis() {
+        return System.nanoTime() - lastSyncEndNanos < TimeUnit.SECONDS.toNanos(5)
+                ? lastSyncMillis
+                : -1;
     }
 
     void syncWasSlow() {

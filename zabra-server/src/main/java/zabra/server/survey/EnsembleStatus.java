@@ -1,6 +1,5 @@
 package zabra.server.survey;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -82,11 +81,6 @@ public record EnsembleStatus(
         return leader().isPresent() && isQuorum(acknowledging());
     }
 
-    /** Whether a quorum serves, and still does after any one server has failed. */
-    public boolean survivesFailure() {
-        return isQuorum(acknowledging()) && needed().isEmpty();
-    }
-
     public boolean hasUnknownAddress() {
         return servers.stream().anyMatch(server -> server.mode() == Mode.UNKNOWN);
     }
@@ -101,17 +95,6 @@ public record EnsembleStatus(
         return leader().isEmpty() && servers.stream().anyMatch(MemberStatus::serves);
     }
 
-    /** The servers that acknowledge, and without which the others would be no quorum. */
-    public List<MemberStatus> needed() {
-        return acknowledging().stream()
-                .filter(stopped -> {
-                    List<MemberStatus> left = new ArrayList<>(acknowledging());
-                    left.remove(stopped);
-                    return !isQuorum(left);
-                })
-                .toList();
-    }
-
     /** The voters that serve. */
     public Set<Long> servingVoters() {
         return acknowledging().stream()
@@ -122,7 +105,8 @@ public record EnsembleStatus(
 
     /** The voters that do not serve. */
     public List<Long> missing() {
-        return membership.voters().stream().filter(sid -> !servingVoters().contains(sid)).toList();
+        Set<Long> serving = servingVoters();
+        return membership.voters().stream().filter(sid -> !serving.contains(sid)).toList();
     }
 
     /**

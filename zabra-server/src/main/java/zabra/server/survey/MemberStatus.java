@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import zabra.protocol.WordAnswer;
 import zabra.server.reports.ServerFacts;
 
 /**
@@ -16,7 +17,7 @@ import zabra.server.reports.ServerFacts;
  * @param zxid the last transaction that it has applied; -1 if that is unknown
  * @param version its product and build; empty if that is unknown
  * @param connectError why it has not answered at its client address; empty if it has
- * @param wrongCertificate whether it runs, but we do not accept its certificate
+ * @param obstacle why it has not answered, or has not told its facts
  * @param facts empty if it has told nothing more
  */
 public record MemberStatus(
@@ -28,7 +29,7 @@ public record MemberStatus(
         Counters counters,
         String version,
         String connectError,
-        boolean wrongCertificate,
+        Obstacle obstacle,
         Optional<ServerFacts> facts) {
     /** Stands for an unknown client address. */
     public static final String NO_ADDRESS = "?";
@@ -38,6 +39,24 @@ public record MemberStatus(
     /** A server's connections and received packets, at a time of our monotonic clock. */
     public record Counters(int connections, long requests, long millis) {
         public static final Counters UNKNOWN = new Counters(-1, -1, -1);
+    }
+
+    /** The kinds of reason for a missing answer. */
+    public enum Obstacle {
+        NONE,
+        /** Its machine says that nothing listens at the port. */
+        PORT_CLOSED,
+        UNREACHABLE,
+        /** A process has taken the connection and closed it, as after a refused certificate. */
+        HANGS_UP,
+        /** We do not accept its certificate. */
+        WRONG_CERTIFICATE,
+        /** It has accepted the connection, and has not answered for as long as a client waits. */
+        SILENCE,
+        /** Its answer, or that with its facts, may still come. */
+        LATE,
+        /** It does not tell its facts to this user. */
+        NOT_ALLOWED
     }
 
     /** What a server is doing. The names appear in JSON. */
@@ -53,7 +72,7 @@ public record MemberStatus(
         /** It answers, and has no leader. */
         SEARCHING("looking", "serves nobody: it has no leader, or still reads its data"),
         SILENT("silent", "does not answer"),
-        /** Its address is unknown, or it refuses the console. */
+        /** Its address is unknown, it refuses the console, or its answer is late. */
         UNKNOWN("unknown", "was not asked");
 
         private final String role;
@@ -89,7 +108,36 @@ public record MemberStatus(
                 Counters.UNKNOWN,
                 "",
                 why,
-                false,
+                mode == Mode.SILENT ? Obstacle.UNREACHABLE : Obstacle.NONE,
+                Optional.empty());
+    }
+
+    /** A server that has not answered yet. */
+    public static MemberStatus late(long sid, String address) {
+        return of(sid, address, Mode.UNKNOWN, "").with(Obstacle.LATE);
+    }
+
+    /** A server that has answered {@code srvr}, at this time of our monotonic clock. */
+    public static MemberStatus of(WordAnswer srvr, String address, long millis) {
+        if (srvr.isNotServing()) {
+            return of(-1, address, Mode.SEARCHING, "");
+        }
+        if (!srvr.mode().matches("[a-z-]+")) {
+            return of(-1, address, Mode.UNKNOWN, "it sent no status");
+        }
+        long received = srvr.number("Received").orElse(-1);
+        // One of the connections is ours.
+        int others = Math.clamp(srvr.number("Connections").orElse(0) - 1, 0, Integer.MAX_VALUE);
+        return new MemberStatus(
+                -1,
+                address,
+                Mode.of(srvr.mode()),
+                srvr.mode(),
+                srvr.zxid().orElse(-1),
+                received < 0 ? Counters.UNKNOWN : new Counters(others, received, millis),
+                version(srvr.build()),
+                "",
+                Obstacle.NONE,
                 Optional.empty());
     }
 
@@ -105,7 +153,7 @@ public record MemberStatus(
                 new Counters(state.connections(), state.requests(), millis),
                 version(facts.build()),
                 "",
-                false,
+                Obstacle.NONE,
                 Optional.of(facts));
     }
 
@@ -160,8 +208,34 @@ public record MemberStatus(
                 counters,
                 version,
                 connectError,
-                wrongCertificate,
+                obstacle,
                 facts);
+    }
+
+    /** The same silent server, which the leader has heard. */
+    public MemberStatus heardAs(Mode known) {
+        return of(
+                        sid,
+                        address,
+                        known,
+                        connectError.isEmpty() ? "no answer at " + address : connectError)
+                .with(obstacle);
+    }
+
+    public MemberStatus with(Obstacle other) {
+        return new MemberStatus(
+                sid, address, mode, role, zxid, counters, version, connectError, other, facts);
+    }
+
+    public boolean isLate() {
+        return obstacle == Obstacle.LATE;
+    }
+
+    /** Whether a later question may get more than this one did. */
+    public boolean isSlow() {
+        return isLate()
+                || obstacle == Obstacle.SILENCE
+                || facts.filter(ServerFacts::hasTimedOut).isPresent();
     }
 
     public boolean leads() {
@@ -180,16 +254,7 @@ public record MemberStatus(
 
     MemberStatus withId(long id) {
         return new MemberStatus(
-                id,
-                address,
-                mode,
-                role,
-                zxid,
-                counters,
-                version,
-                connectError,
-                wrongCertificate,
-                facts);
+                id, address, mode, role, zxid, counters, version, connectError, obstacle, facts);
     }
 
     /** The same server, which has told its facts only through a member or the local socket. */
@@ -204,7 +269,7 @@ public record MemberStatus(
                 counters,
                 told.version,
                 connectError.isEmpty() ? "no answer at " + address : connectError,
-                wrongCertificate,
+                isLate() ? Obstacle.NONE : obstacle,
                 told.facts);
     }
 

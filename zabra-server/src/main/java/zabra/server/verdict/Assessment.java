@@ -1,6 +1,5 @@
 package zabra.server.verdict;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +47,9 @@ public record Assessment(
     /**
      * @param id -1 if it is unknown
      * @param behind how many transactions of the leader it lacks
+     * @param member whether the server lines list it; empty without known members
+     * @param mayStop the word of the {@link Judge}
+     * @param stopFindings the ids of the findings behind that word
      */
     public record Server(
             long id,
@@ -57,7 +59,10 @@ public record Assessment(
             String version,
             Optional<String> zxid,
             Optional<Long> behind,
-            Optional<MemberStatus.Counters> counters) {}
+            Optional<MemberStatus.Counters> counters,
+            Optional<Boolean> member,
+            String mayStop,
+            List<String> stopFindings) {}
 
     /**
      * @param members empty for a standalone server, and if they are unknown
@@ -65,14 +70,18 @@ public record Assessment(
      * @param accepted ids of findings, beside those that the servers accept
      */
     public static Assessment of(
-            Optional<Membership> members, List<MemberStatus> servers, Set<String> accepted) {
-        QuorumFindings quorum = new QuorumFindings(members, servers);
+            Optional<Membership> members, List<MemberStatus> answers, Set<String> accepted) {
+        Judge judge = Judge.of(members, answers);
+        QuorumFindings quorum = judge.quorum();
+        List<MemberStatus> servers = judge.servers();
         FactFindings facts = new FactFindings(members, servers);
-        List<Finding> found = new ArrayList<>(quorum.all());
-        found.addAll(facts.all());
         Set<String> ids = new HashSet<>(accepted);
         ids.addAll(facts.accepted());
-        List<Line> lines = lines(found, ids);
+        if (ids.contains(FindingKind.SERVER_DETAILS_UNKNOWN.id())) {
+            // Release 0.5.0 has reported late answers under that id.
+            ids.add(FindingKind.SERVER_LATE.id());
+        }
+        List<Line> lines = lines(judge.findings(), ids);
         String leads =
                 servers.stream()
                         .filter(server -> server.leads() && quorum.hasQuorum())
@@ -88,7 +97,7 @@ public record Assessment(
                 facts.writeAgeMillis(),
                 facts.newestBackup().map(ServerFacts.Backup::ageMillis),
                 lines,
-                servers.stream().map(server -> server(server, quorum.status())).toList());
+                servers.stream().map(server -> server(server, judge)).toList());
     }
 
     /** For a user who may not see the members. It has only these findings. */
@@ -165,7 +174,9 @@ public record Assessment(
         };
     }
 
-    private static Server server(MemberStatus server, Optional<EnsembleStatus> status) {
+    private static Server server(MemberStatus server, Judge judge) {
+        Optional<EnsembleStatus> status = judge.quorum().status();
+        StopVerdict stop = judge.mayStop(server.sid());
         return new Server(
                 server.sid(),
                 server.address(),
@@ -174,6 +185,9 @@ public record Assessment(
                 server.version(),
                 Optional.of(server.zxid()).filter(zxid -> zxid >= 0).map(Zxid::toString),
                 status.filter(_ -> server.serves()).flatMap(all -> all.behind(server)),
-                Optional.of(server.counters()).filter(known -> known.millis() != -1));
+                Optional.of(server.counters()).filter(known -> known.millis() != -1),
+                status.filter(_ -> server.sid() >= 0).map(all -> all.isMember(server.sid())),
+                stop.answer().word(),
+                stop.findings().stream().map(Finding::id).distinct().toList());
     }
 }

@@ -19,6 +19,7 @@ import zabra.server.findings.FindingKind;
 import zabra.server.reports.ServerFacts;
 import zabra.server.reports.ServerFacts.Backup;
 import zabra.server.survey.MemberStatus;
+import zabra.server.survey.MemberStatus.Obstacle;
 
 /**
  * Compares and merges the {@link ServerFacts} of all servers. What concerns every server is fine
@@ -89,17 +90,16 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     }
 
     private Optional<Finding> backup() {
-        String remedy = "Run zabra backup --to STORE beside two servers: docs/backup.md";
+        String remedy =
+                servers.size() == 1
+                        ? "Run zabra backup --to STORE beside the server: docs/backup.md"
+                        : FindingKind.BACKUP_NONE.advice();
         Optional<Backup> newest = newestBackup();
         if (newest.isEmpty()) {
-            if (isComplete()) {
-                return Optional.of(
-                        FindingKind.BACKUP_NONE.found("No server knows of a backup.", remedy));
-            }
+            // A server that has not told its facts may know of a backup.
             return Optional.of(
-                            FindingKind.BACKUP_UNKNOWN.found(
-                                    "It is unknown whether there is a backup."))
-                    .filter(_ -> servers.stream().anyMatch(MemberStatus::hasAnswered));
+                            FindingKind.BACKUP_NONE.found("No server knows of a backup.", remedy))
+                    .filter(_ -> isComplete());
         }
         Backup backup = newest.get();
         String text = "The newest backup is " + Finding.duration(backup.ageMillis()) + " old.";
@@ -109,10 +109,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         }
         return Optional.of(
                 FindingKind.BACKUP_OLD.found(
-                        text,
-                        backup.continuous()
-                                ? "The continuous backup has stopped, or fails. Read its output."
-                                : remedy));
+                        text, backup.continuous() ? FindingKind.BACKUP_OLD.advice() : remedy));
     }
 
     /** Only a continuous backup can keep its evidence recent. */
@@ -129,8 +126,8 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
             return Optional.of(
                     FindingKind.BACKUP_UNRESTORABLE
                             .found(
-                                    "A restore would refuse the store of the backup, or ask a"
-                                            + " question.")
+                                    "A restore would refuse the store of the backup, or ask which"
+                                            + " history you want.")
                             .about(Findings.names(refused)));
         }
         if (newestBackup()
@@ -143,12 +140,13 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                 .anyMatch(store -> store.ageMillis() <= ServerFacts.EVIDENCE_MILLIS_MAX)) {
             return Optional.of(
                     FindingKind.BACKUP_RESTORABLE.fine(
-                            "A restore would take the store without a question."));
+                            "The store of the backup is ready for a restore."));
         }
         return Optional.of(
-                FindingKind.BACKUP_STORE_UNKNOWN.found(
-                        "It is unknown whether a restore would take the store.",
-                        "Ask again in a minute. The backup and its server need release 0.5.0."));
+                        FindingKind.BACKUP_STORE_UNKNOWN.found(
+                                "It is unknown whether the store of the backup is ready for a"
+                                        + " restore."))
+                .filter(_ -> facts().filter(ServerFacts::predicts).count() == servers.size());
     }
 
     private List<Finding> differences() {
@@ -167,7 +165,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                     .filter(theirs ->
                             members.filter(all -> !all.hasSameMembers(theirs)).isPresent())
                     .map(theirs -> Findings.otherMembers(theirs.members().keySet()))
-                    .ifPresent(one -> found.add(one.about(Findings.names(List.of(server)))));
+                    .ifPresent(one -> found.add(Findings.about(List.of(server), one)));
         }
         versions.remove("");
         if (versions.size() > 1) {
@@ -210,44 +208,64 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     private List<Finding> own() {
         Map<Finding, List<MemberStatus>> finders = new LinkedHashMap<>();
         for (MemberStatus server : servers) {
-            List<Finding> found = new ArrayList<>();
-            server.facts()
-                    .ifPresent(facts -> facts.findings().forEach(one -> found.add(one.finding())));
-            if (server.hasAnswered() && server.facts().filter(ServerFacts::complete).isEmpty()) {
-                found.add(unseen(server));
-            } else if (server.facts().filter(facts -> !facts.predicts()).isPresent()) {
-                found.add(
-                        Findings.restartUnknown(
-                                "its release does not check that", "Update the server."));
-            }
-            found.forEach(one -> finders.computeIfAbsent(one, _ -> new ArrayList<>()).add(server));
+            own(server)
+                    .forEach(one ->
+                            finders.computeIfAbsent(one, _ -> new ArrayList<>()).add(server));
         }
         List<Finding> merged = new ArrayList<>();
         finders.forEach((finding, some) -> {
             if (some.size() == servers.size()) {
-                merged.add(finding);
+                merged.add(Findings.about(some, finding).about(""));
             } else if (finding.severity() != Severity.OK || finding.is(FindingKind.ACCESS_RULES)) {
-                merged.add(finding.about(Findings.names(some)));
+                merged.add(Findings.about(some, finding));
             }
         });
         return merged;
     }
 
-    private static Finding unseen(MemberStatus server) {
-        return FindingKind.SERVER_DETAILS_UNKNOWN.found(
-                "Limits, disks, certificates, ACLs and saved copies could not be seen.",
-                remedyOfUnseen(server));
+    /** One finding stands for all that a server has not told, or cannot know now. */
+    private static List<Finding> own(MemberStatus server) {
+        Optional<ServerFacts> facts = server.facts();
+        List<Finding> found = new ArrayList<>();
+        facts.ifPresent(told -> told.findings().forEach(one -> found.add(one.finding())));
+        boolean complete = facts.filter(ServerFacts::complete).isPresent();
+        if (!complete || server.mode() == MemberStatus.Mode.SEARCHING) {
+            found.removeIf(one -> one.is(FindingKind.RESTART_UNKNOWN));
+        } else if (!facts.orElseThrow().predicts()) {
+            found.add(
+                    FindingKind.RESTART_UNKNOWN.found(
+                            "Its release does not check whether it would restart, or survive a"
+                                    + " failover.",
+                            "Update the server."));
+        }
+        if (!complete
+                && (server.isReachable() || facts.isPresent())
+                && facts.filter(told -> told.hasFound(FindingKind.SERVER_DISK_FAILS)).isEmpty()) {
+            found.add(unseen(server));
+        }
+        return found;
     }
 
-    private static String remedyOfUnseen(MemberStatus server) {
+    private static Finding unseen(MemberStatus server) {
+        if (server.isLate()) {
+            return FindingKind.SERVER_LATE.found("It has not sent its findings in time.");
+        }
+        String text =
+                "Limits, disks, certificates, ACLs, backups and the next failover could not be"
+                        + " seen.";
+        FindingKind kind = FindingKind.SERVER_DETAILS_UNKNOWN;
         if (server.isZooKeeper()) {
-            return "ZooKeeper does not tell them. Run zabra check zoo.cfg on its machine.";
+            return kind.found(
+                    text, "ZooKeeper does not tell them. Run zabra check zoo.cfg on its machine.");
         }
-        if (server.facts().flatMap(facts -> facts.state().time()).isPresent()) {
-            return "The server could not read its dataDir or its tree in time. Look at its disk.";
+        if (server.facts().filter(ServerFacts::hasTimedOut).isPresent()) {
+            return kind.found(
+                    text,
+                    "The server could not read its dataDir or its tree in time. Look at its disk.");
         }
-        return "Run zabra status zoo.cfg as the server's user, or ask as an administrator:"
-                + " docs/security.md#who-may-do-what. If the servers require a login, also log"
-                + " in. If you did, the answer was late: ask again.";
+        return server.obstacle() == Obstacle.NOT_ALLOWED
+                ? kind.found(text)
+                : kind.found(
+                        text, "Ask again. ZooKeeper and releases before 0.4.0 never tell them.");
     }
 }

@@ -2,7 +2,6 @@ package zabra.server.verdict;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.server.findings.Finding;
 import zabra.server.findings.FindingKind;
@@ -10,25 +9,43 @@ import zabra.server.survey.MemberStatus;
 
 /** The findings that {@code zabra check} and {@code zabra status} both make, and their wording. */
 public final class Findings {
-    /** A process has taken the connection and closed it, as after a refused certificate. */
-    private static final Pattern CLOSED =
-            Pattern.compile("Connection reset|Broken pipe|sent no status|certificate");
 
     private Findings() {}
 
     /** For a server that is not {@link MemberStatus#isReachable}. */
     public static Finding absent(MemberStatus server) {
+        if (server.isLate()) {
+            return FindingKind.SERVER_LATE.found("It has not answered yet.");
+        }
         String text = "It " + server.absence() + ".";
         if (server.mode() == MemberStatus.Mode.UNKNOWN
                 || server.address().equals(MemberStatus.NO_ADDRESS)) {
             return FindingKind.SERVER_UNASKED.found(text);
         }
-        return FindingKind.SERVER_DOWN.found(
-                text,
-                server.hasAnswered() || CLOSED.matcher(text).find()
-                        ? "Check its client address, the firewall, its certificate and its limits"
-                                + " on connections."
-                        : "Start it. If it runs, it may be frozen, or cut off from here.");
+        String check =
+                switch (server.obstacle()) {
+                    case SILENCE ->
+                            "Look at its machine: the process may be frozen, or overloaded.";
+                    case HANGS_UP, WRONG_CERTIFICATE ->
+                            "Check its certificate, its authorities and its limits on connections.";
+                    case NONE, PORT_CLOSED, UNREACHABLE, LATE, NOT_ALLOWED ->
+                            server.hasAnswered()
+                                    ? "Check its client address and the firewall."
+                                    : FindingKind.SERVER_DOWN.advice();
+                };
+        if (server.serves() && server.facts().isEmpty()) {
+            return FindingKind.SERVER_DOWN.found(
+                    "It follows the leader, but takes no new connection"
+                            + (server.connectError().isEmpty() ? "" : ": " + server.connectError())
+                            + ".",
+                    check + " Do not restart it while the quorum needs it.");
+        }
+        return FindingKind.SERVER_DOWN.found(text, check);
+    }
+
+    /** Gives a finding to the servers that have it. */
+    static Finding about(List<MemberStatus> servers, Finding found) {
+        return found.about(names(servers)).of(servers.stream().map(MemberStatus::sid).toList());
     }
 
     /** With the server's own reason, if it has told one. */

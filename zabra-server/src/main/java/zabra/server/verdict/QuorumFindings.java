@@ -14,8 +14,7 @@ import zabra.server.survey.MemberStatus;
 import zabra.server.survey.MemberStatus.Mode;
 
 /**
- * Says whether writes are possible, and which failures may follow. Only a server's own answer
- * counts: a leader goes on counting a frozen follower for seconds.
+ * Says whether writes are possible, and which failures may follow.
  *
  * @param members empty for a standalone server, and if no server tells them
  */
@@ -27,7 +26,29 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
     /** A server that is more transactions behind the leader is worth a warning. */
     private static final long LAG_MAX = 10_000;
 
-    boolean isAlone() {
+    /** Only the leader knows whether a server follows that takes no new connection. */
+    static QuorumFindings of(Optional<Membership> members, List<MemberStatus> answers) {
+        List<Long> heard =
+                answers.stream()
+                        .filter(MemberStatus::leads)
+                        .flatMap(leader -> leader.facts().stream())
+                        .flatMap(facts -> facts.evidence().followers().orElse(List.of()).stream())
+                        .toList();
+        return new QuorumFindings(
+                members,
+                answers.stream()
+                        .map(one ->
+                                one.mode() == Mode.SILENT && heard.contains(one.sid())
+                                        ? one.heardAs(
+                                                members.filter(all -> all.isVoter(one.sid()))
+                                                                .isPresent()
+                                                        ? Mode.FOLLOWING
+                                                        : Mode.OBSERVING)
+                                        : one)
+                        .toList());
+    }
+
+    private boolean isAlone() {
         return members.isEmpty() && servers.size() == 1 && in(Mode.ELSEWHERE).size() == 1;
     }
 
@@ -46,14 +67,35 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
     Optional<Integer> failures() {
         return isAlone()
                 ? Optional.of(0)
-                : status().filter(EnsembleStatus::hasQuorum)
-                        .map(all -> failures(new FailoverFindings(all)));
+                : status().filter(EnsembleStatus::hasQuorum).map(all -> failover(all).failures());
     }
 
-    private static int failures(FailoverFindings failover) {
-        return failover.risk().isPresent()
-                ? 0
-                : new Tolerance(failover.status().membership(), failover.writers()).failures();
+    /** A server that has told its facts through another member can elect and commit. */
+    private static FailoverFindings failover(EnsembleStatus status) {
+        return new FailoverFindings(status, Set.of(FindingKind.SERVER_DOWN.id()));
+    }
+
+    /** Whether the answers show that a server serves nobody, and that no quorum needs it. */
+    boolean isIdle(long sid) {
+        boolean allIdle =
+                !in(Mode.SEARCHING).isEmpty() && servers.stream().noneMatch(MemberStatus::serves);
+        List<MemberStatus> named = servers.stream().filter(one -> one.sid() == sid).toList();
+        return !isAlone()
+                && !named.isEmpty()
+                && named.stream()
+                        .allMatch(one ->
+                                one.hasAnswered()
+                                        ? !one.serves()
+                                        : one.mode() == Mode.SILENT && (hasQuorum() || allIdle));
+    }
+
+    /** A write that the leader has just committed refutes that requests fail. */
+    private boolean hasJustCommitted() {
+        return (isAlone() ? servers : in(Mode.LEADING))
+                .stream()
+                        .flatMap(leader -> leader.facts().stream())
+                        .flatMap(facts -> facts.state().writeAgeMillis().stream())
+                        .anyMatch(age -> age < STALL_MILLIS);
     }
 
     boolean commits() {
@@ -75,6 +117,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         stalled.forEach(server -> left.remove(server.sid()));
         return stalled.isEmpty()
                         || !hasQuorum()
+                        || hasJustCommitted()
                         || members.filter(all -> all.quorums().containsQuorum(left)).isPresent()
                 ? Optional.empty()
                 : Optional.of(
@@ -82,10 +125,6 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                                 "Writes stand still, because the log waits for the disk on "
                                         + Findings.names(stalled)
                                         + "."));
-    }
-
-    private static Tolerance serving(EnsembleStatus status) {
-        return new Tolerance(status.membership(), status.servingVoters());
     }
 
     private List<MemberStatus> in(Mode mode) {
@@ -97,10 +136,11 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         stall().ifPresent(found::add);
         for (MemberStatus server : servers) {
             if (!server.isReachable()) {
-                found.add(Findings.absent(server).about(Findings.names(List.of(server))));
+                found.add(Findings.about(List.of(server), Findings.absent(server)));
             }
         }
         if (hasQuorum()
+                && !hasJustCommitted()
                 && servers.stream()
                         .noneMatch(one ->
                                 one.isReachable()
@@ -117,8 +157,9 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
     private List<Finding> ofRoles() {
         if (isAlone()) {
             return List.of(
-                    FindingKind.SERVER_ALONE.found(
-                            "The server runs alone. If it fails, no other takes over."));
+                    FindingKind.SERVER_ALONE
+                            .found("The server runs alone. If it fails, no other takes over.")
+                            .of(List.of(servers.getFirst().sid())));
         }
         List<Finding> found = new ArrayList<>();
         if (in(Mode.LEADING).size() > 1) {
@@ -127,10 +168,10 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         if (hasQuorum()) {
             found.addAll(tolerance(status().orElseThrow()));
         } else {
-            found.add(withoutQuorum());
+            new LostQuorum(members, servers, hasJustCommitted()).finding().ifPresent(found::add);
         }
         for (MemberStatus server : servers) {
-            of(server).ifPresent(one -> found.add(one.about(Findings.names(List.of(server)))));
+            of(server).ifPresent(one -> found.add(Findings.about(List.of(server), one)));
         }
         return found;
     }
@@ -154,105 +195,37 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
     }
 
     private List<Finding> tolerance(EnsembleStatus status) {
-        Tolerance now = serving(status);
-        Tolerance whole = Tolerance.of(status.membership());
-        List<Finding> found = new ArrayList<>(whole.singleServer().stream().toList());
-        FailoverFindings failover = new FailoverFindings(status);
-        int failures = failures(failover);
-        if (failures > 0) {
+        List<Finding> found =
+                new ArrayList<>(Tolerance.of(status.membership()).singleServer().stream().toList());
+        FailoverFindings failover = failover(status);
+        found.addAll(failover.dangers());
+        int failures = failover.failures();
+        Optional<Finding> unknown =
+                failover.unknown(ServerFacts.EVIDENCE_MILLIS_MAX).filter(_ -> failures > 0);
+        unknown.ifPresent(found::add);
+        boolean proven = failures > 0 && unknown.isEmpty() && !failover.hasOutsider();
+        if (proven) {
             String count = failures + (failures == 1 ? " more server" : " more servers");
             found.add(FindingKind.ENSEMBLE_TOLERANCE.fine(count + " may fail."));
-        } else if (!now.needed().equals(whole.needed())) {
-            String risk = Tolerance.either("server", now.needed());
-            found.add(
-                    in(Mode.UNKNOWN).isEmpty()
-                            ? FindingKind.ENSEMBLE_AT_RISK.found(
-                                    "All writes stop if " + risk + " fails.",
-                                    "Bring back "
-                                            + Findings.named("server", status.missing(), "and")
-                                            + " before you stop any other.")
-                            : quorumUnknown("another server may fail"));
         }
-        now.zones(MemberStatus.zones(servers)).map(this::withZoneRemedy).ifPresent(found::add);
-        Optional<Finding> doubt =
-                failover.risk()
-                        .or(() ->
-                                failover.unknown(ServerFacts.EVIDENCE_MILLIS_MAX)
-                                        .filter(_ -> failures > 0));
-        if (doubt.isPresent()) {
-            found.removeIf(one -> one.severity() == Finding.Severity.OK);
-            found.add(doubt.get());
-        }
+        new Tolerance(status.membership(), status.servingVoters())
+                .zones(MemberStatus.zones(servers))
+                .filter(zone ->
+                        switch (zone.severity()) {
+                            case OK -> proven;
+                            case UNKNOWN -> lacksZone(status);
+                            case WARNING, BLOCKER -> true;
+                        })
+                .ifPresent(found::add);
         found.addAll(failover.brokenLinks());
         return found;
     }
 
-    /** A server that hides its facts may well have a zone. */
-    private Finding withZoneRemedy(Finding found) {
-        boolean unset =
-                servers.stream()
-                        .flatMap(server -> server.facts().stream())
-                        .anyMatch(facts -> facts.complete() && facts.zone().isEmpty());
-        return unset || found.severity() != Finding.Severity.UNKNOWN
-                ? found
-                : found.saying(found.text(), "First see the finding server-details-unknown.");
-    }
-
-    private Finding quorumUnknown(String question) {
-        return FindingKind.ENSEMBLE_QUORUM_UNKNOWN.found(
-                "It is unknown whether " + question + ".",
-                "Ask " + Findings.names(in(Mode.UNKNOWN)) + ", too.");
-    }
-
-    private Finding withoutQuorum() {
-        if (in(Mode.SILENT).size() == servers.size()) {
-            return FindingKind.ENSEMBLE_DOWN.found("No server answers.");
-        }
-        if (servers.stream().anyMatch(MemberStatus::serves)) {
-            if (members.isEmpty()) {
-                return Findings.membersUnknown();
-            }
-            if (!in(Mode.UNKNOWN).isEmpty() && mayBeQuorum(Mode.UNKNOWN)) {
-                return quorumUnknown("there is a quorum");
-            }
-        } else if (members.isEmpty() && !in(Mode.ELSEWHERE).isEmpty()) {
-            return Findings.membersUnknown();
-        }
-        List<MemberStatus> silent = in(Mode.SILENT);
-        String cause =
-                silent.isEmpty()
-                        ? ""
-                        : Findings.capitalized(Findings.names(silent))
-                                + (silent.size() == 1 ? " does" : " do")
-                                + " not answer. ";
-        boolean tooFew = !silent.isEmpty() && !mayBeQuorum(Mode.SEARCHING);
-        return FindingKind.ENSEMBLE_NO_QUORUM.found(
-                (servers.stream().anyMatch(MemberStatus::serves)
-                                ? "Writes have probably stopped. "
-                                : "Nobody can write. ")
-                        + cause
-                        + (tooFew ? "The others are too few." : ownReason()),
-                tooFew
-                        ? "Bring back the missing servers. If they are lost for good, see"
-                                + " docs/recovery.md#the-quorum-is-lost-for-good"
-                        : "Mend the cause that the servers name below. If they name none, read"
-                                + " their logs.");
-    }
-
-    /** Whether the servers that acknowledge, with those in another mode, could be a quorum. */
-    private boolean mayBeQuorum(Mode more) {
-        Set<Long> sids = new TreeSet<>();
-        servers.stream()
-                .filter(server -> server.acknowledges() || server.mode() == more)
-                .forEach(server -> sids.add(server.sid()));
-        return members.map(known -> known.quorums().containsQuorum(sids)).orElse(true);
-    }
-
-    /**
-     * A server's own reason for having no quorum. The command may reach servers that cannot reach
-     * each other.
-     */
-    private String ownReason() {
-        return MemberStatus.whyIdle(servers).orElse("No leader with a quorum answers.");
+    /** A server that has not told its facts may well have a zone. */
+    private boolean lacksZone(EnsembleStatus status) {
+        return servers.stream()
+                .filter(server -> status.servingVoters().contains(server.sid()))
+                .flatMap(server -> server.facts().stream())
+                .anyMatch(facts -> facts.complete() && facts.zone().isEmpty());
     }
 }

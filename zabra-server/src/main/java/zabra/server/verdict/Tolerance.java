@@ -53,14 +53,14 @@ public record Tolerance(Membership members, Set<Long> voters) {
         return true;
     }
 
-    private boolean survives(Collection<Long> failed) {
+    boolean survives(Collection<Long> failed) {
         Set<Long> left = new TreeSet<>(voters);
         left.removeAll(failed);
         return members.quorums().containsQuorum(left);
     }
 
     /** The voters without which the others are no quorum. */
-    List<Long> needed() {
+    private List<Long> needed() {
         return voters.stream().filter(sid -> !survives(Set.of(sid))).sorted().toList();
     }
 
@@ -70,14 +70,16 @@ public record Tolerance(Membership members, Set<Long> voters) {
             return Optional.empty();
         }
         return Optional.of(
-                FindingKind.ENSEMBLE_FRAGILE.found(
-                        "One server can stop the ensemble. Nobody is served while "
-                                + either("server", needed())
-                                + " is down.",
-                        members.voters().size() < 3
-                                ? "Add voters. Three survive the loss of one."
-                                : "Change the weights and groups, so that every server can be"
-                                        + " outvoted."));
+                FindingKind.ENSEMBLE_FRAGILE
+                        .found(
+                                "One server can stop the ensemble. Nobody is served while "
+                                        + either("server", needed())
+                                        + " is down.",
+                                members.voters().size() < 3
+                                        ? FindingKind.ENSEMBLE_FRAGILE.advice()
+                                        : "Change the weights and groups, so that every server can"
+                                                + " be outvoted.")
+                        .of(needed()));
     }
 
     static String either(String noun, Collection<?> items) {

@@ -11,9 +11,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import zabra.consensus.quorum.Majority;
+import zabra.consensus.quorum.Membership;
+import zabra.server.survey.MemberStatus;
+import zabra.server.survey.MemberStatus.Mode;
 
 /** When a voter of three that was told to stop does so. */
 final class StopWaitTest {
@@ -39,7 +41,19 @@ final class StopWaitTest {
             answers.add(answer);
         }
         pauses = 0;
-        new StopWait(2, new Majority(new TreeSet<>(voters)), this::answer, pages)
+        Membership members =
+                Membership.parse(
+                        voters.stream()
+                                .map(sid -> "server." + sid + "=h" + sid + ":1:2\n")
+                                .collect(Collectors.joining()));
+        new StopWait(
+                        2,
+                        members,
+                        this::answer,
+                        sid ->
+                                MemberStatus.of(
+                                        sid, "", sid == 2 ? Mode.LEADING : Mode.FOLLOWING, ""),
+                        pages)
                 .await(() -> {
                     assertThat(ready()).isEqualTo(HealthPages.LEAVING);
                     return ++pauses < TIMEOUT;

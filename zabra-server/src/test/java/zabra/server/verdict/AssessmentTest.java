@@ -38,6 +38,7 @@ final class AssessmentTest {
         long zxid = 0x100020000L;
         long memoryBytes = 100 << 20;
         boolean complete = true;
+        boolean late;
         Optional<Mode> unseen = Optional.empty();
         Optional<Backup> backup = Optional.of(new Backup(3_000, true));
         Optional<ServerFacts.Store> store = Optional.of(new ServerFacts.Store(true, 0));
@@ -53,6 +54,10 @@ final class AssessmentTest {
     private final Map<Long, Server> servers = new TreeMap<>();
     private String lines;
     private long linkAgeMillis;
+    private long writeAgeMillis = 1_000;
+
+    /** Empty for a leader of release 0.5.0. */
+    private Optional<List<Long>> heard = Optional.empty();
 
     /** The election ports that fail, such as {@code 2>3}. */
     private List<String> blocked = List.of();
@@ -83,7 +88,9 @@ final class AssessmentTest {
     private MemberStatus status(long sid) {
         Server one = server(sid);
         if (one.unseen.isPresent()) {
-            return MemberStatus.of(sid, "h" + sid, one.unseen.get(), "");
+            return one.late
+                    ? MemberStatus.late(sid, "h" + sid)
+                    : MemberStatus.of(sid, "h" + sid, one.unseen.get(), "");
         }
         ServerFacts facts =
                 new ServerFacts(
@@ -96,7 +103,7 @@ final class AssessmentTest {
                                 0,
                                 0,
                                 one.whyIdle,
-                                Optional.of(sid * 1000),
+                                Optional.of(sid * writeAgeMillis),
                                 1,
                                 one.memoryBytes,
                                 Optional.empty(),
@@ -104,7 +111,7 @@ final class AssessmentTest {
                         lines,
                         List.of(new Setting("tickTime", one.tickTime)),
                         new ServerFacts.Evidence(
-                                one.backup, one.store, links(), one.logWaitMillis, "h:1:2"),
+                                one.backup, one.store, links(), heard, one.logWaitMillis, "h:1:2"),
                         List.of(OwnFinding.of(one.own)),
                         one.complete,
                         one.accepted);
@@ -197,7 +204,9 @@ final class AssessmentTest {
     }
 
     @Test
-    void aLeaderWithoutAnsweringFollowersIsNoQuorum() {
+    void aLeaderThatHearsNoFollowerIsNoQuorum() {
+        heard = Optional.of(List.of());
+        writeAgeMillis = 3_000;
         server(2).unseen = Optional.of(Mode.SILENT);
         server(3).unseen = Optional.of(Mode.SILENT);
         assertThat(assess("ensemble-no-quorum").severity()).isEqualTo("critical");
@@ -208,6 +217,96 @@ final class AssessmentTest {
                 .contains("ensemble-quorum-unknown")
                 .doesNotContain("ensemble-no-quorum");
         assertThat(assess().quorum()).isFalse();
+    }
+
+    @Test
+    void aFollowerThatOnlyTheLeaderHearsIsARiskAndNoLostQuorum() {
+        server(2).unseen = Optional.of(Mode.SILENT);
+        server(3).unseen = Optional.of(Mode.SILENT);
+        heard = Optional.of(List.of(2L));
+        assertThat(assess().title()).isEqualTo("At risk");
+        assertThat(ids(false)).containsExactly("ensemble-at-risk", "server-down", "server-down");
+        assertThat(assess().findings().get(1).remedy()).contains("Do not restart it");
+        assertThat(stops()).containsExactly("no", "no", "yes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 3000", "true, 2999"})
+    void silenceAloneIsNotCritical(boolean leaderTells, long ageMillis) {
+        server(2).unseen = Optional.of(Mode.SILENT);
+        server(3).unseen = Optional.of(Mode.SILENT);
+        heard = Optional.of(List.<Long>of()).filter(_ -> leaderTells);
+        writeAgeMillis = ageMillis;
+        assertThat(assess().severity()).isEqualTo("warning");
+        assertThat(ids(false)).contains("ensemble-quorum-unknown");
+        assertThat(assess().findings()).noneMatch(line -> line.remedy().contains("recovery.md"));
+        assertThat(stops()).doesNotContain("yes");
+    }
+
+    @Test
+    void withoutAnyAnswerEachStopIsUnknown() {
+        all(one -> one.unseen = Optional.of(Mode.SILENT));
+        assertThat(assess().title()).isEqualTo("No answer");
+        assertThat(stops()).containsOnly("unknown");
+    }
+
+    @Test
+    void lateIsNotDown() {
+        for (long sid : List.of(3L, 2L, 1L)) {
+            server(sid).unseen = Optional.of(Mode.UNKNOWN);
+            server(sid).late = true;
+            assertThat(assess().title()).isEqualTo("Partly unknown");
+            assertThat(ids(false)).containsOnly("server-late");
+            assertThat(stops()).containsOnly("unknown");
+        }
+        assertThat(assess("server-details-unknown").severity()).isEqualTo("ok");
+    }
+
+    @Test
+    void aZooKeeperMemberIsOneFindingAndMayBeReplaced() {
+        all(one -> one.backup = Optional.empty());
+        server(3).complete = false;
+        server(3).zone = "";
+        server(3).logWaitMillis = Optional.empty();
+        assertThat(ids(false)).containsExactly("server-details-unknown");
+        assertThat(ids(true)).noneMatch(id -> id.startsWith("ensemble"));
+        assertThat(stops()).containsOnly("yes");
+    }
+
+    @Test
+    void onlyTheServerWithTheSlowDiskMayStop() {
+        server(2).own = FindingKind.SERVER_DISK_SLOW.found("Waits.");
+        assertThat(stops()).containsExactly("no", "yes", "no");
+        assertThat(assess().servers().getFirst().stopFindings())
+                .containsExactly("ensemble-failover");
+    }
+
+    @Test
+    void aServerThatServesNobodyMayStopUnlessItWouldNotStart() {
+        server(2).role = "looking";
+        server(2).own = Findings.restartUnknown("it does not serve", "");
+        assertThat(ids(false)).containsExactly("ensemble-at-risk", "server-not-serving");
+        assertThat(stops()).containsExactly("no", "yes", "no");
+        server(2).own = FindingKind.RESTART_FAILS.found("No myid.");
+        assertThat(stops()).containsOnly("no");
+    }
+
+    @Test
+    void theBrokenLinksOfOneServerAreOneFinding() {
+        blocked = List.of("1>2", "3>2", "2>1", "2>3");
+        assertThat(ids(false)).containsExactly("ensemble-failover", "ensemble-link");
+    }
+
+    @Test
+    void aSingleServerBacksUpBesideItself() {
+        server(1).role = "standalone";
+        server(1).backup = Optional.empty();
+        assertThat(Assessment.of(Optional.empty(), List.of(status(1)), Set.of()).findings())
+                .anyMatch(line -> line.remedy().contains("beside the server"));
+    }
+
+    private List<String> stops() {
+        return assess().servers().stream().map(Assessment.Server::mayStop).toList();
     }
 
     @Test
@@ -251,7 +350,7 @@ final class AssessmentTest {
     void aServerThatCouldNotLookIsUnknown() {
         all(one -> one.backup = Optional.empty());
         server(2).complete = false;
-        assertThat(ids(false)).containsExactly("server-details-unknown", "backup-unknown");
+        assertThat(ids(false)).containsExactly("server-details-unknown");
     }
 
     @Test
@@ -274,6 +373,7 @@ final class AssessmentTest {
 
     @Test
     void aQuorumThatNoClientReachesIsCritical() {
+        writeAgeMillis = 3_000;
         List<MemberStatus> relayed =
                 servers.keySet().stream()
                         .map(sid ->
@@ -309,7 +409,7 @@ final class AssessmentTest {
                 .containsExactlyInAnyOrder("ensemble-failover-unknown", "backup-store-unknown");
         linkAgeMillis = 0;
         server(2).logWaitMillis = Optional.empty();
-        assertThat(ids(false)).contains("ensemble-failover-unknown", "restart-unknown");
+        assertThat(ids(false)).containsExactly("restart-unknown");
         assertThat(ids(true)).doesNotContain("ensemble-tolerance");
     }
 
@@ -321,6 +421,8 @@ final class AssessmentTest {
             server(sid).own = FindingKind.SERVER_DISK_SLOW.found("Waits.", "");
             assertThat(ids(true)).doesNotContain("ensemble-tolerance", "ensemble-zone");
         }
+        assertThat(assess().severity()).as("while the leader commits").isEqualTo("warning");
+        writeAgeMillis = 3_000;
         assertThat(assess().quorum()).isFalse();
         assertThat(ids(false)).startsWith("ensemble-stalled");
     }

@@ -10,6 +10,7 @@ import zabra.client.Sockets;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.TextFile;
+import zabra.server.survey.ClientAddresses;
 import zabra.storage.StoredHistory;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.ServerAddress;
@@ -76,7 +77,7 @@ public record LocalServer(DataLocation location, InetSocketAddress address, Conn
         try {
             return ServerProbe.committedZxid(address, connection.sockets());
         } catch (IOException e) {
-            throw new IOException(ServerAddress.text(address) + ": " + e.getMessage(), e);
+            throw new IOException(ClientAddresses.text(address) + ": " + e.getMessage(), e);
         }
     }
 

@@ -2,6 +2,7 @@ package zabra.tools.check;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,6 +16,7 @@ public final class CheckReport {
     private final List<Finding> all;
     private final String subject;
     private final Set<String> accepted;
+    private boolean quiet;
 
     CheckReport() {
         this(Set.of());
@@ -43,30 +45,44 @@ public final class CheckReport {
         all.add((checked ? finding.as(Severity.WARNING) : finding).about(subject));
     }
 
-    /** Adds a finding that is worse for a migration than on other days. */
-    void blocker(Finding finding) {
-        add(finding.as(Severity.BLOCKER));
+    /** The ids that the user has given to {@code --accept}. */
+    Set<String> accepted() {
+        return accepted;
+    }
+
+    boolean has(FindingKind kind) {
+        return all.stream().anyMatch(finding -> finding.is(kind));
     }
 
     /** For a problem whose cure may need a restart. */
     void blockerUnlessAccepted(Finding finding) {
         if (accepted.contains(finding.id())) {
-            add(finding);
+            add(finding.as(Severity.WARNING));
         } else {
-            blocker(
-                    finding.saying(
-                            finding.text(),
-                            finding.remedy()
-                                    + " If the cure needs a restart, add --accept="
-                                    + finding.id()));
+            String remedy =
+                    finding.remedy() + " If the cure needs a restart, add --accept=" + finding.id();
+            add(finding.saying(finding.text(), remedy.strip()).as(Severity.BLOCKER));
         }
     }
 
-    /** Whether the only obstacle is a probe that still runs. */
-    boolean awaitsProbes() {
+    /** Whether the only obstacles are answers that may still come. */
+    boolean awaitsAnswers() {
         return ids(Severity.BLOCKER).isEmpty()
-                && ids(Severity.UNKNOWN)
-                        .equals(List.of(FindingKind.ENSEMBLE_FAILOVER_UNKNOWN.id()));
+                && Set.of(FindingKind.ENSEMBLE_FAILOVER_UNKNOWN.id(), FindingKind.SERVER_LATE.id())
+                        .containsAll(ids(Severity.UNKNOWN));
+    }
+
+    /** From now on the text has only the problems that remain after a migration. */
+    void beQuiet() {
+        quiet = true;
+    }
+
+    private boolean isPrinted(Finding finding) {
+        boolean ofMigration =
+                FindingKind.of(finding.id())
+                        .filter(kind -> kind.scope() == FindingKind.Scope.MIGRATION)
+                        .isPresent();
+        return !quiet || (finding.severity() != Severity.OK && !ofMigration);
     }
 
     void addAll(CheckReport others) {
@@ -85,7 +101,12 @@ public final class CheckReport {
     /** Prints the findings under a heading for each file, directory or server. */
     public void print(PrintWriter out) {
         String about = "";
-        for (Finding finding : all) {
+        List<String> headings = all.stream().map(Finding::about).distinct().toList();
+        for (Finding finding :
+                all.stream()
+                        .filter(this::isPrinted)
+                        .sorted(Comparator.comparingInt(one -> headings.indexOf(one.about())))
+                        .toList()) {
             if (!finding.about().equals(about)) {
                 about = finding.about();
                 out.println(about);

@@ -1,6 +1,9 @@
 package zabra.tools.check;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -12,14 +15,20 @@ import zabra.protocol.Zxid;
 import zabra.server.findings.Finding;
 import zabra.server.findings.Finding.Severity;
 import zabra.server.findings.FindingKind;
+import zabra.server.findings.StopRule;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
 import zabra.server.verdict.Findings;
+import zabra.server.verdict.Judge;
+import zabra.server.verdict.StopVerdict;
 import zabra.server.verdict.Tolerance;
 import zabra.tools.connect.FoundMembers;
 import zabra.tools.connect.ServerProbe;
 
-/** Checks whether running servers can be replaced one at a time. */
+/**
+ * Looks closer at running servers than the status does, and asks the {@link Judge} whether they may
+ * stop.
+ */
 final class EnsembleCheck {
     private static final long CATCH_UP_NANOS = 3_000_000_000L;
     private static final long PAUSE_NANOS = 100_000_000L;
@@ -30,8 +39,11 @@ final class EnsembleCheck {
     private final boolean running;
     private List<ServerProbe> servers = List.of();
 
-    /** Whether the quorum is lost while some server is stopped. */
-    private boolean fragile;
+    /** The verdict of the last check about each server. */
+    private StopVerdict each = new StopVerdict(List.of());
+
+    /** What the last check has found for the judge. */
+    private final List<Finding> evidence = new ArrayList<>();
 
     /** The number of members; 0 if the last check could not tell. */
     private int size;
@@ -55,14 +67,32 @@ final class EnsembleCheck {
         report = found.about("the ensemble");
         servers = members.probes();
         size = 0;
-        servers.forEach(probe -> describe(probe, members));
-        List<ServerProbe> serving = servingServers();
-        if (serving.isEmpty()) {
+        evidence.clear();
+        Judge judge = Judge.of(members.members(), members.servers());
+        servers.forEach(probe -> describe(probe, judge));
+        if (servingServers().isEmpty()) {
             reportNoneServing();
             configured.ifPresent(this::weakPoints);
-            return;
+        } else {
+            inspect(servingServers());
         }
-        ForecastCheck.check(members, report);
+        Map<Long, String> headings = new HashMap<>();
+        servers.forEach(probe ->
+                probe.id().ifPresent(sid -> headings.putIfAbsent(sid, probe.target().toString())));
+        OptionalLong own =
+                servers.stream()
+                        .map(ServerProbe::target)
+                        .filter(target -> target.isOwn() && !allMustServe)
+                        .flatMapToLong(target -> target.sid().stream())
+                        .findFirst();
+        each = new StopCheck(judge.with(evidence), headings, report).check(own);
+    }
+
+    private void tell(ServerProbe server, Finding found) {
+        evidence.add(found.about(server.target().toString()).of(List.of(server.status().sid())));
+    }
+
+    private void inspect(List<ServerProbe> serving) {
         if (serving.stream().anyMatch(ServerProbe::hasLimits)) {
             AdministratorCheck.foundLimits(report);
         }
@@ -71,26 +101,14 @@ final class EnsembleCheck {
         }
         Optional<Membership> known =
                 serving.stream().flatMap(one -> one.membership().stream()).findFirst();
-        if (configured.isEmpty()
-                && servers.size() == 1
-                && serving.getFirst().mode().equals("standalone")) {
+        if (configured.isEmpty() && servers.size() == 1 && serving.getFirst().isStandalone()) {
             reportStandalone(serving.getFirst());
             // Without its zoo.cfg, the server may be a trial on a copy of the data.
             size = serving.getFirst().target().isOwn() ? 1 : 0;
             return;
         }
         identities(serving);
-        configured
-                .or(() -> known)
-                .ifPresentOrElse(
-                        all ->
-                                members(
-                                        all,
-                                        serving,
-                                        members.servers().stream()
-                                                .filter(MemberStatus::serves)
-                                                .allMatch(MemberStatus::isReachable)),
-                        () -> report.add(Findings.membersUnknown()));
+        configured.or(() -> known).ifPresent(all -> members(all, serving));
         leader(serving).ifPresent(one -> lag(one, serving));
         versions(serving);
     }
@@ -125,12 +143,12 @@ final class EnsembleCheck {
                 .toList();
     }
 
-    private void describe(ServerProbe probe, FoundMembers members) {
+    private void describe(ServerProbe probe, Judge judge) {
         CheckReport own = about(probe);
         if (!probe.connectError().isEmpty()) {
             MemberStatus silent = probe.status();
             MemberStatus known =
-                    members.servers().stream()
+                    judge.servers().stream()
                             .filter(one -> one.address().equals(silent.address()))
                             .findFirst()
                             .orElse(silent);
@@ -143,7 +161,7 @@ final class EnsembleCheck {
             return;
         }
         if (!probe.serves()) {
-            own.blocker(Findings.notServing(probe.status()));
+            tell(probe, Findings.notServing(probe.status()));
             return;
         }
         own.add(
@@ -161,17 +179,20 @@ final class EnsembleCheck {
                                     + probe.loginError()
                                     + "."));
         }
-        if (!probe.refused().isEmpty()) {
+        // The facts have the digest mismatches and the clock.
+        if (!probe.refused().isEmpty() && !probe.hasFacts()) {
             own.add(
                     FindingKind.SERVER_WORDS.found(
                             "The server does not allow the words "
                                     + String.join(", ", probe.refused())
                                     + ". The check sees digest mismatches only with mntr, and wrong"
-                                    + " clocks only with cons."));
+                                    + " clocks only with cons.",
+                            probe.runsZabra()
+                                    ? "Add the words to 4lw.commands.whitelist, and run zabra"
+                                            + " reload."
+                                    : FindingKind.SERVER_WORDS.advice()));
         }
-        if (probe.number("digest_mismatches_count").orElse(0) > 0) {
-            own.add(Findings.digestMismatches(probe.number("digest_mismatches_count").getAsLong()));
-        }
+
         long ahead = probe.clockAheadMillis().orElse(0);
         if (Math.abs(ahead) > CLOCK_MILLIS) {
             own.add(
@@ -225,7 +246,7 @@ final class EnsembleCheck {
             if (mode.isEmpty()) {
                 own.add(FindingKind.SERVER_ROLE.found("It does not tell its role."));
             } else if (!server.status().serves()) {
-                own.blocker(Findings.outside(mode));
+                tell(server, Findings.outside(mode));
             } else if (said.isPresent()
                     && (server.sighting(server.target()).isOtherServer()
                             || !seen.add(server.id().getAsLong()))) {
@@ -248,15 +269,14 @@ final class EnsembleCheck {
                                 ""));
     }
 
-    /** Checks that the servers agree on the members, and keep a quorum when one stops. */
-    private void members(
-            Membership members, List<ServerProbe> serving, boolean reachesAllThatServe) {
+    /** Checks that the servers agree on the members, and that all were asked. */
+    private void members(Membership members, List<ServerProbe> serving) {
         size = members.members().size();
         weakPoints(members);
         for (ServerProbe server : serving) {
             Optional<Membership> theirs = server.membership();
             if (theirs.isPresent() && !theirs.get().hasSameMembers(members)) {
-                about(server).blocker(Findings.otherMembers(theirs.get().members().keySet()));
+                tell(server, Findings.otherMembers(theirs.get().members().keySet()));
             }
         }
         if (members.members().size() > servers.size()) {
@@ -267,23 +287,6 @@ final class EnsembleCheck {
                                     + " servers, and only "
                                     + servers.size()
                                     + " were looked at."));
-            return;
-        }
-        EnsembleStatus status = new EnsembleStatus(members, statuses(serving), -1, 0);
-        List<String> needed = status.needed().stream().map(EnsembleCheck::name).toList();
-        fragile = !needed.isEmpty();
-        if (fragile && serving.size() < servers.size()) {
-            report.add(
-                    FindingKind.ENSEMBLE_FRAGILE
-                            .found(
-                                    (reachesAllThatServe
-                                                    ? "The ensemble serves nobody"
-                                                    : "Clients may reach too few servers")
-                                            + " if you now stop one of these servers: "
-                                            + String.join(", ", needed)
-                                            + ".",
-                                    "First bring back each server that does not serve.")
-                            .as(Severity.BLOCKER));
         }
     }
 
@@ -303,17 +306,14 @@ final class EnsembleCheck {
                         .filter(one ->
                                 one.status().leads() && !one.sighting(one.target()).isOtherServer())
                         .toList();
-        if (leaders.size() > 1) {
-            report.add(Findings.severalLeaders(statuses(leaders)));
-            return Optional.empty();
-        }
+
         if (leaders.isEmpty()) {
             report.add(
                     FindingKind.ENSEMBLE_NO_LEADER.found(
                             "No server says that it leads, so it is unknown whether the others have"
                                     + " caught up."));
         }
-        return leaders.stream().findFirst();
+        return leaders.stream().findFirst().filter(_ -> leaders.size() == 1);
     }
 
     /** A follower may be some transactions behind, but must reach where the leader was. */
@@ -335,16 +335,15 @@ final class EnsembleCheck {
             }
             if (zxid.isEmpty()
                     || EnsembleStatus.behind(zxid.getAsLong(), reached.getAsLong()) > 0) {
-                about(server)
-                        .blocker(
-                                Findings.lags(
-                                        "after 3 s it has not reached transaction "
-                                                + Zxid.toString(reached.getAsLong())
-                                                + " of the leader"
-                                                + (zxid.isPresent()
-                                                        ? ", only "
-                                                                + Zxid.toString(zxid.getAsLong())
-                                                        : "")));
+                tell(
+                        server,
+                        Findings.lags(
+                                "after 3 s it has not reached transaction "
+                                        + Zxid.toString(reached.getAsLong())
+                                        + " of the leader"
+                                        + (zxid.isPresent()
+                                                ? ", only " + Zxid.toString(zxid.getAsLong())
+                                                : "")));
             }
         }
         OptionalLong followers = leader.number("followers");
@@ -385,7 +384,7 @@ final class EnsembleCheck {
     void plan(CheckReport whole) {
         List<MemberStatus> serving = statuses(servingServers());
         MemberStatus leader = serving.stream().filter(MemberStatus::leads).findFirst().orElse(null);
-        if (!whole.passed() || leader == null || serving.size() == 1) {
+        if (!whole.passed() || !each.isYes() || leader == null || serving.size() == 1) {
             return;
         }
         String others =
@@ -396,7 +395,7 @@ final class EnsembleCheck {
         boolean migrated = servingServers().stream().allMatch(ServerProbe::isZabra);
         whole.add(
                 FindingKind.ENSEMBLE_PLAN.fine(
-                        (fragile
+                        (each.has(StopRule.OUTAGE)
                                         ? (migrated ? "Restart" : "Replace")
                                                 + " the servers in this order"
                                         : "Each server can be "
@@ -411,6 +410,17 @@ final class EnsembleCheck {
 
     /** Adds how far a migration has come. Call it after all other checks. */
     void progress(CheckReport whole) {
-        MigrationProgress.report(servingServers(), size, whole);
+        MigrationProgress.report(servingServers(), size, each.isYes(), whole);
+    }
+
+    /** Whether the last check has seen a whole installation, in which only Zabra answers. */
+    boolean isMigrated() {
+        boolean whole =
+                size > 0
+                        || (configured.isPresent()
+                                && servers.stream().anyMatch(ServerProbe::runsZabra));
+        return whole
+                && servers.stream()
+                        .allMatch(one -> one.runsZabra() || !one.connectError().isEmpty());
     }
 }

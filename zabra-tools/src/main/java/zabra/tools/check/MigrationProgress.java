@@ -14,8 +14,10 @@ final class MigrationProgress {
      *
      * @param serving the servers that serve clients
      * @param members how many servers the ensemble has, including those that are down
+     * @param mayStopEach whether any server may be the next one
      */
-    static void report(List<ServerProbe> serving, int members, CheckReport whole) {
+    static void report(
+            List<ServerProbe> serving, int members, boolean mayStopEach, CheckReport whole) {
         if (!whole.passed() || members == 0) {
             return;
         }
@@ -29,7 +31,7 @@ final class MigrationProgress {
             return;
         }
         serving.stream()
-                .filter(one -> !one.isZabra() && !one.version().isEmpty())
+                .filter(one -> mayStopEach && !one.isZabra() && !one.version().isEmpty())
                 .min(Comparator.comparing(one -> one.status().leads()))
                 .ifPresent(next ->
                         report.add(

@@ -105,6 +105,9 @@ public final class Preflight {
             }
             HostNameCheck.check(loaded.get(), servers.zooKeeperVersions(), report.about(file));
             servers.progress(report);
+            if (servers.isMigrated() && occupant.filter(OwnerProcess::isZooKeeper).isEmpty()) {
+                report.beQuiet();
+            }
         }
         return report;
     }
@@ -133,7 +136,7 @@ public final class Preflight {
                 servers.check(client.search(), found);
             }
             if (found.passed()
-                    || System.nanoTime() >= deadline + (found.awaitsProbes() ? PROBES_NANOS : 0)) {
+                    || System.nanoTime() >= deadline + (found.awaitsAnswers() ? PROBES_NANOS : 0)) {
                 report.addAll(found);
                 config.flatMap(ServerConfig::ensemble)
                         .ifPresent(own ->
@@ -163,6 +166,9 @@ public final class Preflight {
                         Endpoints.of(
                                 targets.stream().map(ServerAddress::address).toList(), connector));
         servers.progress(report);
+        if (servers.isMigrated()) {
+            report.beQuiet();
+        }
         return report;
     }
 

@@ -12,7 +12,7 @@ import zabra.network.quorum.QuorumTlsOptions;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.findings.FindingKind;
-import zabra.tools.connect.ServerAddress;
+import zabra.server.survey.ClientAddresses;
 
 /**
  * Checks that another server accepts the connections that {@code sslQuorum} chooses. No four-letter
@@ -42,7 +42,7 @@ final class QuorumTlsCheck {
         serving.stream()
                 .filter(sid -> sid != own.sid() && all.isVoter(sid))
                 .map(sid -> all.members().get(sid))
-                .filter(member -> !ServerAddress.lacksHost(member, all))
+                .filter(member -> !ClientAddresses.lacksHost(member, all))
                 .findFirst()
                 .ifPresent(other -> check(other, tls, report));
     }

@@ -13,8 +13,8 @@ import zabra.server.findings.Finding.Severity;
 import zabra.server.findings.FindingKind;
 import zabra.server.ports.ServerLogins;
 import zabra.server.start.StartInputs;
+import zabra.server.survey.ClientAddresses;
 import zabra.storage.StorageException;
-import zabra.tools.connect.ServerAddress;
 
 /** Runs the first steps of a server's start, and checks that clients can log in. */
 final class StartCheck {
@@ -52,7 +52,7 @@ final class StartCheck {
             EnsembleConfig stored, Membership inFile, CheckReport report) {
         Membership all = stored.membership().withHostsOf(inFile, stored.sid());
         for (Member member : all.members().values()) {
-            if (member.sid() != stored.sid() && ServerAddress.lacksHost(member, all)) {
+            if (member.sid() != stored.sid() && ClientAddresses.lacksHost(member, all)) {
                 report.add(
                         FindingKind.CONFIG_WILDCARD_HOST.found(
                                 "The line server."

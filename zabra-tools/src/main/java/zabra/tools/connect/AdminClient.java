@@ -94,6 +94,18 @@ public final class AdminClient implements ReportSource, AutoCloseable {
      */
     public FoundMembers search(Optional<Membership> committed, Optional<Member> newcomer) {
         found = new MemberSearch(endpoints, purpose, local, sessions, committed).run(newcomer);
+        if (purpose == Purpose.STATUS && found.isInDoubt()) {
+            // A frozen local server would delay the search once more.
+            boolean allRun = found.servers().stream().allMatch(MemberStatus::hasAnswered);
+            found =
+                    new MemberSearch(
+                                    endpoints,
+                                    Purpose.STATUS_AGAIN,
+                                    local.filter(route -> allRun || route.hasAnswered()),
+                                    sessions,
+                                    committed)
+                            .run(newcomer);
+        }
         for (long sid : found.members().map(all -> all.members().keySet()).orElse(Set.of())) {
             found.server(sid)
                     .filter(MemberStatus::serves)

@@ -3,6 +3,7 @@ package zabra.tools.connect;
 import java.util.List;
 import java.util.Optional;
 import zabra.consensus.quorum.Membership;
+import zabra.server.survey.ClientAddresses;
 import zabra.server.survey.MemberStatus;
 import zabra.server.survey.Roster;
 
@@ -24,6 +25,12 @@ public record FoundMembers(
                 && servers.stream().anyMatch(one -> one.mode() == MemberStatus.Mode.ELSEWHERE);
     }
 
+    /** Whether an answer was late, or the leader may have changed between two answers. */
+    boolean isInDoubt() {
+        return servers.stream().anyMatch(MemberStatus::isSlow)
+                || servers.stream().filter(MemberStatus::leads).count() > 1;
+    }
+
     /** False if there may be servers that nobody has named. */
     public boolean knowsServers() {
         return members.isPresent() || isStandalone();
@@ -43,7 +50,7 @@ public record FoundMembers(
         return probes.stream()
                 .filter(one ->
                         server.isReachable()
-                                && ServerAddress.text(one.target().address())
+                                && ClientAddresses.text(one.target().address())
                                         .equals(server.address()))
                 .findFirst();
     }

@@ -12,12 +12,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.server.operations.AdminException;
 import zabra.server.operations.Operations;
 import zabra.server.reports.ServerFacts;
+import zabra.server.survey.ClientAddresses;
 import zabra.server.survey.MemberStatus;
 import zabra.server.survey.Roster;
 import zabra.server.survey.Roster.Sighting;
@@ -54,6 +56,9 @@ final class MemberSearch {
     private final Map<ServerAddress, ServerProbe> probes = new LinkedHashMap<>();
     private final Map<Long, Relayed> relayed = new TreeMap<>();
 
+    /** The members from which a relay has got no answer. */
+    private final Set<Long> unanswered = ConcurrentHashMap.newKeySet();
+
     MemberSearch(
             Endpoints endpoints,
             Purpose purpose,
@@ -88,8 +93,7 @@ final class MemberSearch {
                 && endpoints.configured().isEmpty()) {
             return alone(own.get());
         }
-        List<ServerAddress> first =
-                new ArrayList<>(purpose == Purpose.STATUS ? List.of() : lines());
+        List<ServerAddress> first = new ArrayList<>(purpose.isStatus() ? List.of() : lines());
         newcomer.ifPresent(server -> first.add(at(server, clientPort())));
         first.addAll(endpoints.given());
         ask(first);
@@ -103,13 +107,15 @@ final class MemberSearch {
         if (endpoints.mayLogIn()) {
             askInSessions(ServerProbe::hidesFacts);
         }
+        unanswered.forEach(sid ->
+                probeOf(sid).filter(ServerProbe::hidesFacts).ifPresent(ServerProbe::noteLate));
         askLaggingAgain();
         return new FoundMembers(members(), servers(), probes.values().stream().distinct().toList());
     }
 
     /** Only the status and the check need the client port of a standalone local server. */
     private FoundMembers alone(ServerFacts facts) {
-        if (purpose == Purpose.STATUS || purpose == Purpose.CHECK) {
+        if (purpose.isStatus() || purpose == Purpose.CHECK) {
             ask(endpoints.given());
         }
         if (probes.isEmpty()) {
@@ -133,9 +139,7 @@ final class MemberSearch {
     private Optional<Membership> members() {
         List<ServerProbe> telling =
                 probes.values().stream()
-                        .filter(probe ->
-                                probe.membership().isPresent()
-                                        && !probe.mode().equals("standalone"))
+                        .filter(probe -> probe.membership().isPresent() && !probe.isStandalone())
                         .sorted(
                                 Comparator.comparing(this::isGivenAndServes)
                                         .thenComparing(probe -> probe.status().leads())
@@ -165,7 +169,7 @@ final class MemberSearch {
 
     /** A standalone server at the address of a member. */
     private boolean isOutsider(ServerProbe probe) {
-        return probe.mode().equals("standalone") && members().isPresent();
+        return probe.isStandalone() && members().isPresent();
     }
 
     private Set<Long> ids() {
@@ -200,7 +204,7 @@ final class MemberSearch {
 
     private ServerAddress at(Member server, int port) {
         return new ServerAddress(
-                OptionalLong.of(server.sid()), ServerAddress.address(server, port, tls), false);
+                OptionalLong.of(server.sid()), ClientAddresses.of(server, port, tls), false);
     }
 
     /** The addresses in the server lines. A given address may be that of a load balancer. */
@@ -211,9 +215,9 @@ final class MemberSearch {
         List<ServerAddress> targets = new ArrayList<>();
         members()
                 .ifPresent(all ->
-                        Members.addresses(all, clientPort(), tls)
+                        ClientAddresses.of(all, clientPort(), tls)
                                 .forEach((sid, address) -> {
-                                    if (purpose != Purpose.STATUS || probeOf(sid).isEmpty()) {
+                                    if (!purpose.isStatus() || probeOf(sid).isEmpty()) {
                                         targets.add(
                                                 new ServerAddress(
                                                         OptionalLong.of(sid), address, false));
@@ -254,7 +258,7 @@ final class MemberSearch {
         if (purpose == Purpose.CHECK) {
             return probe.clockAheadMillis().isEmpty() || (local.isEmpty() && endpoints.mayLogIn());
         }
-        if (probe.hasFacts() || probe.mode().equals("standalone")) {
+        if (probe.hasFacts() || probe.isStandalone()) {
             return false;
         }
         Sighting seen = probe.sighting(probe.target());
@@ -292,7 +296,7 @@ final class MemberSearch {
     private String whyUnasked(long sid) {
         Membership all = members().orElseThrow();
         Member member = all.members().get(sid);
-        if (member != null && ServerAddress.isUnknown(member, all, tls)) {
+        if (member != null && ClientAddresses.isUnknown(member, all, tls)) {
             return "the line server." + sid + "=" + member + " names no host";
         }
         return lacksTls()
@@ -340,12 +344,15 @@ final class MemberSearch {
         return sessions.accepted().<Route>map(session -> session::relay);
     }
 
-    private static Optional<Relayed> factsOf(Route route, long sid) {
+    private Optional<Relayed> factsOf(Route route, long sid) {
         try {
             return Optional.of(route.call(sid, Operations.FACTS.call()))
                     .filter(facts -> facts.sid() == sid || facts.members().isEmpty())
                     .map(facts -> new Relayed(facts, System.currentTimeMillis()));
         } catch (AdminException e) {
+            if (e.kind() == AdminException.Kind.NO_ANSWER) {
+                unanswered.add(sid);
+            }
             return Optional.empty();
         }
     }
@@ -361,7 +368,7 @@ final class MemberSearch {
             Relayed answer = relayed.get(member.sid());
             if (answer != null
                     && !member.hasClientAddress()
-                    && !ServerAddress.lacksHost(member, all)
+                    && !ClientAddresses.lacksHost(member, all)
                     && probeOf(member.sid()).isEmpty()) {
                 portOf(answer.facts)
                         .map(port -> at(member, port))

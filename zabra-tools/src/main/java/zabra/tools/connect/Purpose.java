@@ -5,6 +5,9 @@ public enum Purpose {
     /** A frozen server must not keep the status waiting. */
     STATUS(2_000, 3_000),
 
+    /** After a late answer. A server counts as down only if it stays silent for so long, too. */
+    STATUS_AGAIN(4_000, 3_000),
+
     /** To run operations on the members. */
     OPERATIONS(3_000, 12_000),
 
@@ -23,5 +26,9 @@ public enum Purpose {
     Purpose(int wordMillis, int connectMillis) {
         this.wordMillis = wordMillis;
         this.connectMillis = connectMillis;
+    }
+
+    boolean isStatus() {
+        return this == STATUS || this == STATUS_AGAIN;
     }
 }

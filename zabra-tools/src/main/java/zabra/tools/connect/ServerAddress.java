@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import zabra.consensus.quorum.Member;
-import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientPortOptions;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.survey.ClientAddresses;
 
 /**
  * The client address of a server.
@@ -44,9 +44,9 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
         for (Member member : ensemble.membership().members().values()) {
             boolean own = member.sid() == ensemble.sid();
             boolean tls = !config.clientPort().isListening();
-            boolean located = own || !isUnknown(member, ensemble.membership(), tls);
+            boolean located = own || !ClientAddresses.isUnknown(member, ensemble.membership(), tls);
             if (located && (known || member.hasClientAddress())) {
-                InetSocketAddress named = address(member, port(config), tls);
+                InetSocketAddress named = ClientAddresses.of(member, port(config), tls);
                 targets.add(
                         new ServerAddress(
                                 OptionalLong.of(member.sid()),
@@ -55,25 +55,6 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
             }
         }
         return targets;
-    }
-
-    /**
-     * Whether a member's line has a wildcard instead of its host. A wildcard means this machine
-     * only if no line names another one.
-     */
-    public static boolean lacksHost(Member member, Membership all) {
-        return member.endpoints().getFirst().quorumAddress().isWildcard()
-                && all.members().values().stream()
-                        .map(each -> each.endpoints().getFirst().quorumAddress())
-                        .anyMatch(at -> !at.isWildcard() && !at.isLoopback());
-    }
-
-    /**
-     * Whether the client address of a member is unknown. Its wildcard would lead to this machine.
-     */
-    public static boolean isUnknown(Member member, Membership all, boolean tls) {
-        return lacksHost(member, all)
-                && new PeerAddress(address(member, 0, tls).getHostString(), 0).isWildcard();
     }
 
     /** The address on which the server listens; empty if it listens on all or on none. */
@@ -87,42 +68,15 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
                 : Optional.of(InetSocketAddress.createUnresolved(port.host(), port.port()));
     }
 
-    /** {@code HOST:PORT}, with brackets around an IPv6 address. */
-    public static String text(InetSocketAddress address) {
-        String host = address.getHostString();
-        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)
-                + ":"
-                + address.getPort();
-    }
-
     private static int port(ServerConfig config) {
         return config.clientPort().isListening()
                 ? config.clientPort().port()
                 : config.tls().securePort().port();
     }
 
-    /**
-     * Where clients reach a member.
-     *
-     * @param otherwise the port to use if its server line has none
-     * @param tls whether to prefer its TLS port
-     */
-    public static InetSocketAddress address(Member member, int otherwise, boolean tls) {
-        Optional<PeerAddress> named =
-                tls
-                        ? member.secureClient().or(member::client)
-                        : member.client().or(member::secureClient);
-        String host =
-                named.filter(at -> !at.isWildcard())
-                        .map(PeerAddress::host)
-                        .orElse(member.endpoints().getFirst().host());
-        return InetSocketAddress.createUnresolved(
-                host, named.map(PeerAddress::port).orElse(otherwise));
-    }
-
     @Override
     public String toString() {
-        String place = text(address);
+        String place = ClientAddresses.text(address);
         return sid.isPresent() ? "server " + sid.getAsLong() + " (" + place + ")" : place;
     }
 }

@@ -3,6 +3,8 @@ package zabra.tools.connect;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import zabra.client.ClientException;
 import zabra.client.FourLetterWord;
@@ -30,9 +33,11 @@ import zabra.server.operations.OwnWord;
 import zabra.server.reports.ServerFacts;
 import zabra.server.reports.ServerFacts.OwnFinding;
 import zabra.server.reports.ServerFacts.Setting;
+import zabra.server.survey.ClientAddresses;
 import zabra.server.survey.MemberStatus;
 import zabra.server.survey.MemberStatus.Counters;
 import zabra.server.survey.MemberStatus.Mode;
+import zabra.server.survey.MemberStatus.Obstacle;
 import zabra.server.survey.Roster;
 import zabra.server.verdict.Findings;
 
@@ -57,8 +62,7 @@ public final class ServerProbe {
     private String connectError = "";
     private String loginError = "";
     private boolean serves = true;
-    private boolean portClosed;
-    private boolean wrongCertificate;
+    private Obstacle obstacle = Obstacle.NONE;
     private boolean hasLimits;
     private boolean hasRules;
     private boolean refusesFacts;
@@ -98,7 +102,7 @@ public final class ServerProbe {
             if (isZabra() || !serves) {
                 askFacts();
             }
-            if (facts.isPresent() && (purpose == Purpose.STATUS || purpose == Purpose.OPERATIONS)) {
+            if (facts.isPresent() && (purpose.isStatus() || purpose == Purpose.OPERATIONS)) {
                 return;
             }
             monitor = word("mntr");
@@ -109,12 +113,35 @@ public final class ServerProbe {
                 member(conf.substring(conf.indexOf('\n', members + 1) + 1));
             }
         } catch (IOException e) {
-            portClosed = e.getCause() instanceof ConnectException;
-            wrongCertificate =
-                    e instanceof SSLHandshakeException
-                            && e.getCause() instanceof CertificateException;
+            obstacle = obstacle(e);
             connectError = e.getMessage() == null ? e.toString() : e.getMessage();
         }
+    }
+
+    private static Obstacle obstacle(IOException failure) {
+        Throwable cause = failure.getCause();
+        if (failure instanceof SocketTimeoutException) {
+            return Obstacle.SILENCE;
+        } else if (failure instanceof SSLHandshakeException
+                && cause instanceof CertificateException) {
+            return Obstacle.WRONG_CERTIFICATE;
+        } else if (cause instanceof ConnectException) {
+            return Obstacle.PORT_CLOSED;
+        }
+        // A failure before the connection has its reason as the cause.
+        boolean connected =
+                failure instanceof SSLException
+                        || (cause == null && !(failure instanceof UnknownHostException));
+        return connected ? Obstacle.HANGS_UP : Obstacle.UNREACHABLE;
+    }
+
+    /** Also true for a server without a quorum, whose {@code srvr} names no product. */
+    public boolean runsZabra() {
+        return isZabra() || hasFacts() || refusesFacts;
+    }
+
+    public boolean isStandalone() {
+        return Mode.of(mode()) == Mode.ELSEWHERE;
     }
 
     /** Whether the server has said that it is Zabra. */
@@ -128,6 +155,7 @@ public final class ServerProbe {
             String text = text(OwnWord.SAFE.text());
             refusesFacts = new WordAnswer(text).isRefused();
             if (refusesFacts) {
+                obstacle = Obstacle.NOT_ALLOWED;
                 toldId =
                         OptionalLong.of(
                                 Operations.MYID
@@ -139,6 +167,8 @@ public final class ServerProbe {
                         Operations.FACTS.call().read(JsonReader.read(text)),
                         System.currentTimeMillis());
             }
+        } catch (SocketTimeoutException e) {
+            noteLate();
         } catch (IOException e) {
             // The facts stay empty.
         }
@@ -148,7 +178,14 @@ public final class ServerProbe {
         return FourLetterWord.ask(target.address(), word, timeoutMillis, sockets);
     }
 
-    boolean hasFacts() {
+    /** The question for the facts has got no answer in time. */
+    void noteLate() {
+        if (facts.isEmpty() && connectError.isEmpty()) {
+            obstacle = Obstacle.LATE;
+        }
+    }
+
+    public boolean hasFacts() {
         return facts.isPresent();
     }
 
@@ -160,6 +197,9 @@ public final class ServerProbe {
     /** Takes the facts that have arrived at this time of our clock. */
     void take(ServerFacts told, long wallMillis) {
         facts = Optional.of(told);
+        if (connectError.isEmpty()) {
+            obstacle = Obstacle.NONE;
+        }
         membership = told.membership().or(() -> membership);
         // A server that is cut off still has its old role in srvr.
         serves &= !told.state().role().equals("looking");
@@ -262,7 +302,7 @@ public final class ServerProbe {
             // The server hides its members from this address, and would count a refusal.
             return this;
         }
-        if (membership.isEmpty() && !(isZabra() && mode().equals("standalone"))) {
+        if (membership.isEmpty() && !(isZabra() && isStandalone())) {
             membership = Members.read(client.get(Members.CONFIG).await());
         }
         if (purpose == Purpose.CHECK) {
@@ -335,7 +375,7 @@ public final class ServerProbe {
 
     /** Whether its machine answered that nothing listens at the port. */
     public boolean isPortClosed() {
-        return portClosed;
+        return obstacle == Obstacle.PORT_CLOSED;
     }
 
     /** Whether it answers and serves clients. */
@@ -351,7 +391,7 @@ public final class ServerProbe {
     /** What it has said, under the id that {@link #id} gives. */
     public MemberStatus status() {
         long sid = id().orElse(-1);
-        String address = ServerAddress.text(target.address());
+        String address = ClientAddresses.text(target.address());
         // Behind a load balancer, srvr may have come from another server than the facts.
         String role = serves ? facts.map(told -> told.state().role()).orElse(mode()) : "";
         Mode mode = connectError.isEmpty() ? Mode.of(role) : Mode.SILENT;
@@ -366,7 +406,7 @@ public final class ServerProbe {
                 Counters.UNKNOWN,
                 version,
                 connectError,
-                wrongCertificate,
+                obstacle,
                 facts.or(() -> fromWords(sid)));
     }
 
@@ -428,7 +468,7 @@ public final class ServerProbe {
         if (text.matches("\\d{1,18}")) {
             return OptionalLong.of(Long.parseLong(text));
         }
-        return mode().equals("standalone") ? OptionalLong.empty() : toldId;
+        return isStandalone() ? OptionalLong.empty() : toldId;
     }
 
     public ServerAddress target() {
@@ -443,9 +483,7 @@ public final class ServerProbe {
     /** What the {@link Roster} needs, for a caller that has expected this server here. */
     public Roster.Sighting sighting(ServerAddress expected) {
         return new Roster.Sighting(
-                expected.sid(),
-                mode().equals("standalone") ? OptionalLong.empty() : sid(),
-                status());
+                expected.sid(), isStandalone() ? OptionalLong.empty() : sid(), status());
     }
 
     /** The members that it knows; empty if it is standalone or does not report them. */

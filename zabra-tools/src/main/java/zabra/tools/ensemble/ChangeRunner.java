@@ -14,8 +14,11 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.findings.FindingKind;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
+import zabra.server.survey.MemberStatus.Obstacle;
+import zabra.server.verdict.Judge;
 
 /**
  * Makes one change: waits until a new server has caught up, sends the change, and waits until the
@@ -88,7 +91,7 @@ public final class ChangeRunner {
     }
 
     private static Optional<String> wrongCertificate(Optional<MemberStatus> newcomer) {
-        return newcomer.filter(MemberStatus::wrongCertificate)
+        return newcomer.filter(server -> server.obstacle() == Obstacle.WRONG_CERTIFICATE)
                 .map(server ->
                         "Server "
                                 + server.sid()
@@ -113,7 +116,7 @@ public final class ChangeRunner {
             throw new IOException(obstacle.get());
         }
         steps.accept(change.text() + ".");
-        EnsembleMessages.warnings(change.present(), change.next()).forEach(steps);
+        warnings(change, before).forEach(steps);
         if (change.newcomer().isPresent()) {
             Member newcomer = change.newcomer().get();
             Map<Long, Integer> ports = missingClientPorts(change, before);
@@ -149,6 +152,19 @@ public final class ChangeRunner {
         return after;
     }
 
+    /** A voter that leaves is lost to the others as after a stop. */
+    private static List<String> warnings(MembershipChange change, EnsembleStatus status) {
+        List<String> lines =
+                new ArrayList<>(EnsembleMessages.warnings(change.present(), change.next()));
+        Judge judge = Judge.of(status);
+        change.present().voters().stream()
+                .filter(sid -> !change.next().isVoter(sid))
+                .flatMap(sid -> judge.mayStop(sid).findings().stream())
+                .filter(found -> found.is(FindingKind.ENSEMBLE_FAILOVER))
+                .forEach(risk -> lines.add(risk.text() + " See zabra status."));
+        return lines;
+    }
+
     /** Whether a change is possible, and the explanation for the user. */
     public record DryRun(boolean possible, List<String> lines) {}
 
@@ -157,7 +173,7 @@ public final class ChangeRunner {
             throws IOException, InterruptedException {
         List<String> lines = new ArrayList<>();
         lines.add(change.text() + ".");
-        lines.addAll(EnsembleMessages.warnings(change.present(), change.next()));
+        lines.addAll(warnings(change, status));
         Optional<String> obstacle = obstacle(change, status);
         Optional<Member> newcomer = change.newcomer();
         if (obstacle.isPresent()) {

@@ -2,14 +2,18 @@ package zabra.tools.ensemble;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.findings.Finding;
+import zabra.server.findings.FindingKind;
+import zabra.server.findings.StopRule;
+import zabra.server.survey.ClientAddresses;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
-import zabra.server.verdict.FailoverFindings;
-import zabra.tools.connect.ServerAddress;
+import zabra.server.verdict.Judge;
 
 /** The explanations and warnings that {@code zabra ensemble} prints. */
 final class EnsembleMessages {
@@ -50,7 +54,7 @@ final class EnsembleMessages {
     }
 
     /** Says whether the ensemble survives one more failure. */
-    static String outlook(EnsembleStatus status) {
+    static String outlook(EnsembleStatus status, Judge judge) {
         if (status.hasUnknownAddress()) {
             return UNKNOWN_ADDRESS;
         }
@@ -60,7 +64,12 @@ final class EnsembleMessages {
         if (status.isSilent()) {
             return NO_ANSWER;
         }
-        if (!status.hasQuorum()) {
+        if (!judge.hasQuorum()
+                && judge.findings().stream()
+                        .noneMatch(one -> one.is(FindingKind.ENSEMBLE_NO_QUORUM))) {
+            return "It is unknown whether there is a quorum. Stop no server, and see zabra status.";
+        }
+        if (!judge.hasQuorum()) {
             List<Long> down =
                     status.missing().stream()
                             .filter(sid ->
@@ -71,12 +80,25 @@ final class EnsembleMessages {
                             ? "zabra status says why."
                             : "Start " + servers(down, "and") + ", or look into their logs.");
         }
-        List<Long> needed = status.needed().stream().map(MemberStatus::sid).toList();
+        List<Finding> against = judge.mayStopEach(Set.of()).findings();
+        List<Long> needed =
+                against.stream()
+                        .filter(one ->
+                                one.stop() == StopRule.OUTAGE
+                                        || one.is(FindingKind.ENSEMBLE_AT_RISK))
+                        .flatMap(one -> one.servers().stream())
+                        .sorted()
+                        .toList();
         if (needed.isEmpty()) {
-            return new FailoverFindings(status)
-                    .risk()
+            return against.stream()
+                    .filter(one -> one.is(FindingKind.ENSEMBLE_FAILOVER))
+                    .findFirst()
                     .map(risk -> risk.text() + " See zabra status.")
-                    .orElse("Any server may fail: the others go on.");
+                    .orElse(
+                            "Any server may fail: the others go on."
+                                    + (against.isEmpty()
+                                            ? ""
+                                            : " But stop none that serves: see zabra status."));
         }
         String risk =
                 needed.size() == 1
@@ -148,7 +170,7 @@ final class EnsembleMessages {
 
     /** Replaces a wildcard by the host at which the member has answered, or by a placeholder. */
     private static Member withHost(Member member, EnsembleStatus status) {
-        if (!ServerAddress.lacksHost(member, status.membership())) {
+        if (!ClientAddresses.lacksHost(member, status.membership())) {
             return member;
         }
         return member.withRealHost(

@@ -6,7 +6,7 @@ import java.util.Locale;
 import zabra.json.JsonObject;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
-import zabra.server.verdict.FailoverFindings;
+import zabra.server.verdict.Judge;
 import zabra.tools.text.Table;
 
 /** Prints the status of an ensemble as a table or as JSON. */
@@ -14,10 +14,18 @@ public final class EnsembleReport {
     private static final List<String> TITLES =
             List.of("SERVER", "CLIENTS AT", "ROLE", "VERSION", "STATE");
 
+    private final Judge judge;
     private final EnsembleStatus status;
 
-    public EnsembleReport(EnsembleStatus status) {
-        this.status = status;
+    public EnsembleReport(EnsembleStatus asked) {
+        judge = Judge.of(asked);
+        status =
+                new EnsembleStatus(
+                        asked.membership(), judge.servers(), asked.leaderZxid(), asked.unseen());
+    }
+
+    public boolean hasQuorum() {
+        return judge.hasQuorum();
     }
 
     /** Prints the table. */
@@ -40,7 +48,7 @@ public final class EnsembleReport {
                             + status.unseen()
                             + ". Name them in --server, too.");
         }
-        out.println(EnsembleMessages.outlook(status));
+        out.println(EnsembleMessages.outlook(status, judge));
     }
 
     private String role(MemberStatus server) {
@@ -54,15 +62,11 @@ public final class EnsembleReport {
     public JsonObject json() {
         return new JsonObject()
                 .put("version", Long.toHexString(status.membership().version()))
-                .put("quorum", status.hasQuorum() || status.hasUnseenLeader())
-                .put(
-                        "survivesOneFailure",
-                        status.hasQuorum()
-                                && status.survivesFailure()
-                                && new FailoverFindings(status).risk().isEmpty())
+                .put("quorum", judge.hasQuorum() || status.hasUnseenLeader())
+                .put("survivesOneFailure", judge.failures().orElse(0) > 0)
                 .put("servers", status.servers().stream().map(this::json))
                 .put("unseen", status.unseen())
-                .put("outlook", EnsembleMessages.outlook(status));
+                .put("outlook", EnsembleMessages.outlook(status, judge));
     }
 
     private JsonObject json(MemberStatus server) {
@@ -73,6 +77,7 @@ public final class EnsembleReport {
                 .put("state", server.mode().name().toLowerCase(Locale.ROOT))
                 .put("behind", status.behind(server).orElse(0L))
                 .put("version", server.version())
-                .put("problem", server.connectError());
+                .put("problem", server.connectError())
+                .put("mayStop", judge.mayStop(server.sid()).answer().word());
     }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import zabra.protocol.Printable;
 import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
 import zabra.server.verdict.Assessment;
+import zabra.server.verdict.StopVerdict;
 import zabra.tools.text.Table;
 
 /** Formats the answer of {@code zabra status} for people. */
@@ -27,7 +27,9 @@ public final class StatusText {
             }
         }
         lines.add("");
-        Table servers = new Table(0, List.of("SERVER", "CLIENTS AT", "ZONE", "VERSION", "MODE"));
+        Table servers =
+                new Table(
+                        0, List.of("SERVER", "CLIENTS AT", "ZONE", "VERSION", "MODE", "MAY STOP"));
         for (Assessment.Server server : assessment.servers()) {
             long behind = server.behind().orElse(0L);
             servers.add(
@@ -37,18 +39,19 @@ public final class StatusText {
                             known(server.zone()),
                             known(server.version()),
                             server.mode()
-                                    + (isNoMember(assessment, server) ? ", no member" : "")
-                                    + (behind == 0 ? "" : ", " + behind + " behind")));
+                                    + (server.member().orElse(true) ? "" : ", no member")
+                                    + (behind == 0 ? "" : ", " + behind + " behind"),
+                            mayStop(server)));
         }
         lines.addAll(servers.lines());
         return String.join("\n", lines);
     }
 
-    private static boolean isNoMember(Assessment assessment, Assessment.Server server) {
-        return assessment.findings().stream()
-                .anyMatch(line ->
-                        line.id().equals(FindingKind.SERVER_NO_MEMBER.id())
-                                && line.about().equals("server " + server.id()));
+    private static String mayStop(Assessment.Server server) {
+        boolean outage =
+                server.mayStop().equals(StopVerdict.Answer.YES.word())
+                        && !server.stopFindings().isEmpty();
+        return server.mayStop() + (outage ? ", with an outage" : "");
     }
 
     private static String label(Assessment.Line finding) {

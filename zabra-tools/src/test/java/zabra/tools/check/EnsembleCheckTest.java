@@ -41,6 +41,7 @@ class EnsembleCheckTest {
 
     private final Map<Integer, WordServer> servers = new TreeMap<>();
     private final StringWriter out = new StringWriter();
+    private String json = "";
 
     @BeforeEach
     void threeServers() throws IOException {
@@ -80,6 +81,7 @@ class EnsembleCheckTest {
     }
 
     private int print(CheckReport report) {
+        json = report.json();
         report.print(new PrintWriter(out, true));
         return report.passed() ? 0 : 1;
     }
@@ -111,10 +113,11 @@ class EnsembleCheckTest {
                     .doesNotContain("is done");
             migrate(sid);
         }
+        out.getBuffer().setLength(0);
         assertThat(check()).isZero();
-        assertThat(out.toString())
-                .contains("All 3 servers run Zabra, so the migration is done.")
-                .endsWith("No blocking problems.\n");
+        assertThat(json)
+                .contains("migration-done", "All 3 servers run Zabra, so the migration is done.");
+        assertThat(out.toString()).isEqualTo("No blocking problems.\n");
     }
 
     @Test
@@ -133,7 +136,8 @@ class EnsembleCheckTest {
         servers.put(4, new WordServer());
         servers.get(4).close();
         check();
-        assertThat(out.toString()).contains("It does not answer").doesNotContain("the migration");
+        assertThat(out.toString()).contains("It does not answer");
+        assertThat(json).doesNotContain("migration-");
     }
 
     @Test
@@ -157,7 +161,8 @@ class EnsembleCheckTest {
         assertThat(check()).isEqualTo(1);
         assertThat(out.toString())
                 .contains("It does not answer")
-                .contains("serves nobody if you now stop one of these servers: Server 2, Server 3");
+                .contains("BLOCKING  All writes stop if one of the servers 2 or 3 fails.");
+        assertThat(json).contains("\"ensemble-fragile\"");
     }
 
     @Test
@@ -358,11 +363,10 @@ server.3=c:1:2
                 .startsWith(
                         "Needs attention. Server 2 leads. The time of the last write is unknown.")
                 .contains(
-                        "[ensemble-failover-unknown]",
                         "[ensemble-versions]",
                         "server 3: It has found 7 times",
-                        "[backup-unknown]",
-                        "ZooKeeper does not tell them");
+                        "ZooKeeper does not tell them")
+                .doesNotContain("[ensemble-failover-unknown]", "[backup-unknown]");
     }
 
     @Test

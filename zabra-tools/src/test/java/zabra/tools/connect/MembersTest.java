@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import zabra.client.Znode;
 import zabra.consensus.quorum.Membership;
+import zabra.server.survey.ClientAddresses;
 import zabra.server.survey.Roster;
 
 /** No test here opens a connection. */
@@ -19,10 +20,10 @@ final class MembersTest {
     }
 
     private static List<String> addresses(boolean tls, String... lines) throws IOException {
-        return Members.addresses(read(String.join("\n", lines)).orElseThrow(), 7000, tls)
+        return ClientAddresses.of(read(String.join("\n", lines)).orElseThrow(), 7000, tls)
                 .entrySet()
                 .stream()
-                .map(each -> each.getKey() + "=" + ServerAddress.text(each.getValue()))
+                .map(each -> each.getKey() + "=" + ClientAddresses.text(each.getValue()))
                 .toList();
     }
 

@@ -17,6 +17,7 @@ import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
 import zabra.server.survey.MemberStatus.Counters;
 import zabra.server.survey.MemberStatus.Mode;
+import zabra.server.survey.MemberStatus.Obstacle;
 import zabra.tools.ensemble.ChangeRequest.Action;
 
 /** One change from the wish to the ensemble that serves with its new members. */
@@ -254,7 +255,7 @@ class ChangeRunnerTest {
                                 Counters.UNKNOWN,
                                 "",
                                 "no name matches",
-                                true,
+                                Obstacle.WRONG_CERTIFICATE,
                                 Optional.empty()));
         servers.sees(wrong);
         for (EnsembleStatus first : List.of(BEFORE, wrong)) {

@@ -8,6 +8,7 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus.Mode;
+import zabra.server.verdict.Judge;
 
 /** What the next failure means, before and after a change. */
 class EnsembleMessagesTest {
@@ -19,22 +20,30 @@ class EnsembleMessagesTest {
         return left;
     }
 
+    private static String outlook(EnsembleStatus status) {
+        return EnsembleMessages.outlook(status, Judge.of(status));
+    }
+
     @Test
     void theOutlookNamesTheServersThatAreNeeded() {
         EnsembleStatus three = FakeEnsemble.healthy(FakeEnsemble.members(3, 7));
-        assertThat(EnsembleMessages.outlook(three))
-                .isEqualTo("Any server may fail: the others go on.");
-        assertThat(EnsembleMessages.outlook(without(three, 7))).startsWith("Any server may fail");
-        assertThat(EnsembleMessages.outlook(without(three, 3)))
+        assertThat(outlook(three)).isEqualTo("Any server may fail: the others go on.");
+        assertThat(outlook(without(three, 7))).startsWith("Any server may fail");
+        assertThat(outlook(without(three, 3)))
                 .startsWith("If one of the servers 1 or 2 fails")
                 .endsWith("Bring back server 3 first.");
-        assertThat(EnsembleMessages.outlook(without(three, 2, 3)))
+        assertThat(outlook(without(three, 2, 3))).startsWith("It is unknown");
+        assertThat(
+                        outlook(
+                                FakeEnsemble.with(
+                                        without(three, 2, 3, 7),
+                                        FakeEnsemble.server(1, Mode.SEARCHING, 0))))
                 .startsWith("Nobody can write")
                 .contains("Start servers 2 and 3");
-        assertThat(EnsembleMessages.outlook(FakeEnsemble.healthy(FakeEnsemble.members(2))))
+        assertThat(outlook(FakeEnsemble.healthy(FakeEnsemble.members(2))))
                 .startsWith("If one of the servers 1 or 2 fails")
                 .endsWith("Three voters survive the loss of one.");
-        assertThat(EnsembleMessages.outlook(FakeEnsemble.healthy(FakeEnsemble.members(1))))
+        assertThat(outlook(FakeEnsemble.healthy(FakeEnsemble.members(1))))
                 .startsWith("If server 1 fails, nobody is served.");
     }
 
@@ -42,17 +51,13 @@ class EnsembleMessagesTest {
     void aLeaderThatDoesNotAnswerIsNoLossOfTheQuorum() {
         EnsembleStatus status = without(FakeEnsemble.healthy(FakeEnsemble.members(3)), 1);
         assertThat(status.hasUnseenLeader()).isTrue();
-        assertThat(EnsembleMessages.outlook(status))
-                .startsWith("A server leads")
-                .contains("--server");
+        assertThat(outlook(status)).startsWith("A server leads").contains("--server");
     }
 
     @Test
     void withoutAnyAnswerTheStateIsUnknown() {
         EnsembleStatus status = without(FakeEnsemble.healthy(FakeEnsemble.members(3)), 1, 2, 3);
-        assertThat(EnsembleMessages.outlook(status))
-                .startsWith("The state is unknown")
-                .contains("zoo.cfg");
+        assertThat(outlook(status)).startsWith("The state is unknown").contains("zoo.cfg");
     }
 
     private static String warnings(int before, int after) {
@@ -92,6 +97,6 @@ class EnsembleMessagesTest {
                 .anyMatch(line -> line.contains("server.2=zk2:"));
         assertThat(EnsembleMessages.start(change, fourth, unknown))
                 .anyMatch(line -> line.contains("server.2=HOST-OF-SERVER-2:"));
-        assertThat(EnsembleMessages.outlook(unknown)).contains("was not asked");
+        assertThat(outlook(unknown)).contains("was not asked");
     }
 }

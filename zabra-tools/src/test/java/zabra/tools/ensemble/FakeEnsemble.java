@@ -15,6 +15,7 @@ import zabra.server.survey.EnsembleStatus;
 import zabra.server.survey.MemberStatus;
 import zabra.server.survey.MemberStatus.Counters;
 import zabra.server.survey.MemberStatus.Mode;
+import zabra.server.survey.MemberStatus.Obstacle;
 
 /** An ensemble whose servers do what a test says, one look after the other. */
 final class FakeEnsemble implements EnsembleAdmin {
@@ -70,7 +71,7 @@ final class FakeEnsemble implements EnsembleAdmin {
                 Counters.UNKNOWN,
                 "Zabra 1a2b3c4",
                 connectError,
-                false,
+                Obstacle.NONE,
                 Optional.empty());
     }
 

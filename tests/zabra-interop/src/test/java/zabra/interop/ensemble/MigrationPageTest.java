@@ -223,6 +223,9 @@ final class MigrationPageTest {
         assertThat(shell.type(place, commands.get("copy").replace("2191", trial)))
                 .contains("\nhello\n");
         assertThat(shell.type(place, commands.get("single")))
+                .contains("ZooKeeper 3.10.0, standalone")
+                .endsWith("No blocking problems.\n");
+        assertThat(shell.type(place, "zabra check --json zoo.cfg"))
                 .contains("Zabra, standalone.", "so the migration is done.");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");

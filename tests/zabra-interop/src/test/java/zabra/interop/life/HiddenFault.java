@@ -237,6 +237,11 @@ record HiddenFault(String name, String finding, String words, String plant, Stri
         return finding.equals(STORE);
     }
 
+    /** Only such a fault raises the metric. */
+    boolean predictsAFailure() {
+        return blocksAStop() || isInStore();
+    }
+
     boolean blocksAStop() {
         return List.of(LINK, FAILS, DISK).contains(finding);
     }

@@ -194,15 +194,22 @@ final class HiddenFaultsTest {
 
     private void awaitFinding(HiddenFault kind, int victim, long planted) throws Exception {
         int id = kind.isInStore() ? witness : victim;
-        awaitAlarm(kind, kind.finding().equals(HiddenFault.LINK) ? ensemble.leader() : id);
-        long nanos = System.nanoTime() - planted;
+        if (kind.predictsAFailure()) {
+            awaitAlarm(kind, kind.finding().equals(HiddenFault.LINK) ? ensemble.leader() : id);
+        }
+        long alarmed = System.nanoTime();
         Result status =
                 ensemble.awaitStatus(
                         "the status names server " + id + ": " + kind.name(),
                         now -> find(now, kind, id).isPresent());
         JsonNode found = find(status, kind, id).orElseThrow();
-        report(kind, id, nanos, found.toString());
+        report(
+                kind,
+                id,
+                (kind.predictsAFailure() ? alarmed : System.nanoTime()) - planted,
+                found.toString());
         assertThat(status.exitCode()).isNotZero();
+        assertThat(ensemble.alarms(id)).doesNotContain(HiddenFault.DIFFERS, HiddenFault.UNKNOWN);
         assertThat(kind.isInStore() ? ensemble.log("backup.log") : found.toString())
                 .as("seed " + SEED)
                 .containsPattern(kind.words());

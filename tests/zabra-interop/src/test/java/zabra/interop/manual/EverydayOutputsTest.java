@@ -127,7 +127,7 @@ final class EverydayOutputsTest extends ThreeServers {
     private void showHealth() throws IOException {
         await(STATUS, "status", VERSION, AGE);
         await(STATUS, "ensemble", VERSION);
-        await(STATUS, "check", "(?<=client port |process )\\d+", "\\d+(?= % full| sessions)");
+        await(STATUS, "check");
     }
 
     private void showLoad() throws Exception {

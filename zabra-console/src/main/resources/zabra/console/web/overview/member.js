@@ -46,7 +46,14 @@ export function MemberCard({ member, server, confirmed }) {
         behind === undefined || member.mode === "leader" ? "–" : whole(behind),
       ),
     }),
+    p({ class: "muted", title: member.stopFindings.join(", ") }, mayStop(member)),
   );
+}
+
+/** @param {Member} member */
+function mayStop({ mayStop: answer, stopFindings }) {
+  if (answer === "yes") return stopFindings.length === 0 ? "May stop now" : "May stop now, with an outage";
+  return answer === "no" ? "Must not stop now" : "Unknown whether it may stop";
 }
 
 /**

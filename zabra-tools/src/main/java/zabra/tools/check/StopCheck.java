@@ -1,0 +1,131 @@
+package zabra.tools.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import zabra.server.findings.Finding;
+import zabra.server.findings.Finding.Severity;
+import zabra.server.findings.FindingKind;
+import zabra.server.findings.StopRule;
+import zabra.server.verdict.Judge;
+import zabra.server.verdict.StopVerdict;
+
+/**
+ * Puts the verdict of the {@link Judge} into the report of a check.
+ *
+ * @param headings the heading of each server that the check has asked, by its id
+ */
+record StopCheck(Judge judge, Map<Long, String> headings, CheckReport report) {
+
+    /** These findings prevent no stop, but somebody who restarts a server should know them. */
+    private static final Set<FindingKind> NOTES =
+            Set.of(
+                    FindingKind.RESTART_DIFFERS,
+                    FindingKind.RESTART_UNKNOWN,
+                    FindingKind.SERVER_DIGEST,
+                    FindingKind.SERVER_DISK_SLOW);
+
+    /**
+     * Scripts also run the check to wait for a server. So if the server of the checked file does
+     * not serve, the check asks about each server.
+     *
+     * @param own the server that is about to stop; empty for each server
+     * @return the verdict about each server
+     */
+    StopVerdict check(OptionalLong own) {
+        Set<String> explained = explained();
+        Set<String> accepted = new TreeSet<>(explained);
+        accepted.addAll(report.accepted());
+        StopVerdict each = judge.mayStopEach(accepted);
+        StopVerdict ofOwn =
+                own.isPresent() ? judge.mayStop(own.getAsLong(), Set.of(), accepted) : each;
+        boolean serves =
+                judge.servers().stream()
+                        .anyMatch(one -> one.serves() && own.equals(OptionalLong.of(one.sid())));
+        List<String> decisive =
+                (serves ? ofOwn : each).findings().stream().map(Finding::id).toList();
+        Stream.concat(
+                        judge.findings().stream().filter(StopCheck::isShown),
+                        each.findings().stream())
+                .filter(found -> !explained.contains(found.id()) && found.stop() != StopRule.OUTAGE)
+                .distinct()
+                .forEach(found ->
+                        add(found, decisive.contains(found.id()), !serves && ofOwn.isYes()));
+        return each;
+    }
+
+    /** The ids of the findings whose cause the report names already. */
+    private Set<String> explained() {
+        List<FindingKind> kinds = new ArrayList<>(List.of(FindingKind.ENSEMBLE_DOWN));
+        if (report.has(FindingKind.SERVER_IDENTITY) || report.has(FindingKind.ENSEMBLE_UNASKED)) {
+            kinds.addAll(List.of(FindingKind.SERVER_UNASKED, FindingKind.ENSEMBLE_QUORUM_UNKNOWN));
+        }
+        if (report.has(FindingKind.ENSEMBLE_NO_LEADER)) {
+            kinds.add(FindingKind.ENSEMBLE_QUORUM_UNKNOWN);
+        }
+        if (report.has(FindingKind.ENSEMBLE_DOWN)) {
+            kinds.addAll(
+                    List.of(
+                            FindingKind.ENSEMBLE_NO_QUORUM,
+                            FindingKind.ENSEMBLE_QUORUM_UNKNOWN,
+                            FindingKind.ENSEMBLE_FAILOVER,
+                            FindingKind.SERVER_UNASKED));
+        }
+        return kinds.stream().map(FindingKind::id).collect(Collectors.toSet());
+    }
+
+    private static boolean isShown(Finding found) {
+        return NOTES.stream().anyMatch(found::is)
+                || (found.stop() != StopRule.ENDANGERS
+                        && StopVerdict.Answer.of(found) != StopVerdict.Answer.YES);
+    }
+
+    /**
+     * @param harmless whether the server of the checked file serves nobody, and may stop
+     */
+    private void add(Finding judged, boolean decisive, boolean harmless) {
+        boolean atRisk = judged.is(FindingKind.ENSEMBLE_AT_RISK);
+        // The check has released this finding under another id.
+        Finding found =
+                atRisk
+                        ? FindingKind.ENSEMBLE_FRAGILE.found(judged.text(), judged.remedy())
+                        : judged;
+        CheckReport under = report;
+        if (found.servers().size() == 1
+                && !found.about().isEmpty()
+                && headings.containsKey(found.servers().getFirst())) {
+            under = report.about(headings.get(found.servers().getFirst()));
+        } else if (!found.about().isEmpty()) {
+            found =
+                    found.saying(
+                            Character.toUpperCase(found.about().charAt(0))
+                                    + found.about().substring(1)
+                                    + ": "
+                                    + found.text(),
+                            found.remedy());
+        }
+        if (!decisive) {
+            // People restart a server because they have changed its files, so a change needs no
+            // advice.
+            under.add(
+                    found.saying(
+                                    found.text(),
+                                    found.is(FindingKind.RESTART_DIFFERS)
+                                                    || found.is(FindingKind.RESTART_UNKNOWN)
+                                            ? ""
+                                            : found.remedy())
+                            .as(Severity.WARNING));
+        } else if (found.stop() == StopRule.UNKNOWN) {
+            under.add(found.as(Severity.UNKNOWN));
+        } else if (judged.stop() == StopRule.ENDANGERS && !harmless) {
+            under.add(found.as(Severity.BLOCKER));
+        } else {
+            under.blockerUnlessAccepted(found);
+        }
+    }
+}
