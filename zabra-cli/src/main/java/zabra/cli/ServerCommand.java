@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,13 +20,11 @@ import zabra.network.tls.Certificates;
 import zabra.server.PeerLimits;
 import zabra.server.checklist.RootAcl;
 import zabra.server.config.ConfigReader;
-import zabra.server.config.DataDirException;
 import zabra.server.config.LoadedConfig;
-import zabra.server.config.ServerConfig;
-import zabra.server.data.MissingLog;
-import zabra.server.ports.ServerLogins;
 import zabra.server.run.ServerExit;
 import zabra.server.start.StartInputs;
+import zabra.server.start.StartTrial;
+import zabra.server.start.StartTrial.Step;
 import zabra.storage.StorageException;
 import zabra.tools.check.ConfigSummary;
 
@@ -140,11 +137,14 @@ final class ServerCommand extends Subcommand {
         PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(this::warn);
         loaded.settings().forEach(report::say);
         try {
-            StartInputs inputs = readInputs(loaded.withFile(), this::warn);
-            Optional<StorageException> missing = MissingLog.find(inputs.config().dirs());
-            if (missing.isPresent()) {
-                return refuse(missing.get().getMessage());
+            StartTrial trial =
+                    new StartTrial(loaded.withFile(), this::warn)
+                            .replace(Step.LOG, _ -> StartTrial.refuse(LogSettings.check(file)));
+            Optional<String> obstacle = obstacle(trial.run());
+            if (obstacle.isPresent()) {
+                return refuse(obstacle.get());
             }
+            StartInputs inputs = new StartInputs(trial.config(), trial.logins().orElseThrow());
             RootAcl.storedWarning(inputs.config()).ifPresent(this::warn);
             List<String> certificates =
                     ConfigSummary.certificates(inputs.config()).stream()
@@ -157,10 +157,7 @@ final class ServerCommand extends Subcommand {
                 return refuse(
                         "no Kerberos KDC answers, so it is unknown whether this server can log in");
             }
-            Optional<String> log = LogSettings.check(file);
-            if (log.isPresent()) {
-                return refuse(log.get());
-            }
+
             String summary = ConfigSummary.sentence(inputs.config());
             report.result(
                     () ->
@@ -179,23 +176,31 @@ final class ServerCommand extends Subcommand {
     }
 
     /**
-     * People also check a file as another user or on another machine, so its directories cause only
-     * warnings, unless a restore was interrupted or the log is missing.
+     * People also check a file as another user or on another machine, so permissions and addresses
+     * cause only warnings.
      */
-    private static StartInputs readInputs(ServerConfig config, Consumer<String> warnings)
-            throws IOException {
-        config.dirs().refuseInterrupted();
-        try {
-            config.dirs().verify();
-        } catch (DataDirException e) {
-            warnings.accept(NO_START + e.getMessage());
+    private Optional<String> obstacle(List<StartTrial.Problem> problems) {
+        boolean denied = false;
+        for (StartTrial.Problem problem : problems) {
+            String text =
+                    problem.cause() instanceof IOException e
+                            ? Failure.text(e)
+                            : problem.cause().getMessage();
+            if (problem.step() == Step.ADDRESSES) {
+                warn("the server could not start on this machine: " + text);
+            } else if (problem.step() == Step.DIRECTORIES) {
+                warn(NO_START + text);
+            } else if (problem.cause() instanceof AccessDeniedException
+                    && problem.step() != Step.LOGINS) {
+                if (!denied) {
+                    warn(NO_START + text);
+                }
+                denied = true;
+            } else {
+                return Optional.of(text);
+            }
         }
-        try {
-            return StartInputs.check(config, warnings);
-        } catch (AccessDeniedException e) {
-            warnings.accept(NO_START + Failure.text(e));
-            return new StartInputs(config, ServerLogins.read(config));
-        }
+        return Optional.empty();
     }
 
     private int refuse(String problem) {

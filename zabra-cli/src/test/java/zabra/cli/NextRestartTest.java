@@ -83,6 +83,29 @@ final class NextRestartTest {
     }
 
     @Test
+    void onlyAFailureRaisesTheMetric() throws Exception {
+        Files.write(file, List.of("4lw.commands.whitelist=*"), StandardOpenOption.APPEND);
+        Path flags = Files.writeString(home.resolve("java.env"), "A=1\nB=2\n");
+        try (ZabraServer server = start()) {
+            Files.writeString(flags, "# Ansible managed\nB=2\nA=1\n");
+            Files.write(file, List.of("maxClientCnxns=7"), StandardOpenOption.APPEND);
+            assertThat(awaitStatus("restart-differs")).doesNotContain("restart-unknown");
+            Files.writeString(flags, "A=2\n");
+            awaitStatus("restart-unknown");
+            String[] mntr = {"ask", "mntr", "-s", "127.0.0.1:" + server.clientPort()};
+            assertThat(Run.of(mntr).out())
+                    .contains("hidden_fault")
+                    .doesNotContainPattern("hidden_fault.*\t1");
+            Files.write(
+                    file, List.of("health.port=" + server.clientPort()), StandardOpenOption.APPEND);
+            assertThat(awaitStatus("restart-fails")).contains("is also clientPort");
+            assertThat(Run.of(mntr).out()).containsPattern("restart_fails.*\t1");
+            assertThat(Run.of("server", "--check", file.toString()).err())
+                    .contains("is also clientPort");
+        }
+    }
+
+    @Test
     void aChangedKeyIsNamed() throws Exception {
         assertThat(
                         statusAfter(

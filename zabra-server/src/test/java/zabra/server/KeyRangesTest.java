@@ -24,7 +24,8 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.NumericKeys;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.StartException;
-import zabra.server.start.StartInputs;
+import zabra.server.start.StartTrial;
+import zabra.server.start.StartTrial.Step;
 
 /** At each end of the range of a numeric key an ensemble works, or the key is refused. */
 @Tag("slow")
@@ -57,7 +58,7 @@ final class KeyRangesTest {
         List<ServerConfig> configs;
         try {
             configs = configs(List.of(setting));
-            StartInputs.check(configs.getFirst(), _ -> {});
+            new StartTrial(configs.getFirst(), _ -> {}).without(Step.ADDRESSES).require();
         } catch (ConfigException | StartException refused) {
             assertThat(refused).hasMessageContaining(setting.substring(0, setting.indexOf('=')));
             System.out.println(setting + " is refused: " + refused.getMessage());

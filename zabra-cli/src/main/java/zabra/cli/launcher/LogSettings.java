@@ -6,6 +6,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import zabra.server.start.ProcessLog;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -28,7 +29,9 @@ public final class LogSettings {
      * @return what is wrong
      */
     static Optional<String> settle(Path config) {
-        String named = chosen(config);
+        String given = System.getProperty(CONFIGURATION);
+        ProcessLog.register(() -> check(config, given));
+        String named = chosen(config, given);
         if (named == null) {
             return Optional.empty();
         }
@@ -38,7 +41,11 @@ public final class LogSettings {
 
     /** What would keep a server with this configuration file from logging. It changes nothing. */
     public static Optional<String> check(Path config) {
-        String named = chosen(config);
+        return check(config, System.getProperty(CONFIGURATION));
+    }
+
+    private static Optional<String> check(Path config, String given) {
+        String named = chosen(config, given);
         if (named != null) {
             return find(named).map(LogbackFile::problem).orElseGet(() -> missing(named));
         }
@@ -51,10 +58,12 @@ public final class LogSettings {
     }
 
     /** The user's configuration of logback; null for none. */
-    private static String chosen(Path config) {
+    private static String chosen(Path config, String given) {
+        if (given != null) {
+            return given;
+        }
         Path beside = config == null ? null : config.toAbsolutePath().resolveSibling("logback.xml");
-        return System.getProperty(
-                CONFIGURATION, beside != null && Files.exists(beside) ? beside.toString() : null);
+        return beside != null && Files.exists(beside) ? beside.toString() : null;
     }
 
     private static Optional<String> missing(String named) {

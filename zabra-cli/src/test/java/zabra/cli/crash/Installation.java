@@ -23,7 +23,8 @@ import zabra.server.data.DirectoryLocks;
 import zabra.server.data.ServerStorage;
 import zabra.server.events.ServerEvents;
 import zabra.server.run.Fatal;
-import zabra.server.start.StartInputs;
+import zabra.server.start.StartTrial;
+import zabra.server.start.StartTrial.Step;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -98,7 +99,10 @@ record Installation(DataDirs dirs, List<Integer> closedPorts) {
                         configured.monitor(),
                         MemoryLimits.ofHeap(64 << 20));
         try (DirectoryLocks _ = DirectoryLocks.take(configured.dirs(), _ -> {})) {
-            ServerConfig config = StartInputs.check(configured, _ -> {}).config();
+            ServerConfig config =
+                    new StartTrial(configured, _ -> {})
+                            .without(Step.DIRECTORIES, Step.DATA, Step.ADDRESSES, Step.PORTS)
+                            .require();
             DirectoryIdentity.check(config.dirs(), config.identity());
             CrashPoints.require(config.ensemble().isPresent(), "the member runs alone");
             ServerStorage storage =

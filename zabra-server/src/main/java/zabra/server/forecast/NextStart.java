@@ -32,7 +32,8 @@ import zabra.server.ports.ServerLogins;
 import zabra.server.run.StartException;
 import zabra.server.start.NeededPort;
 import zabra.server.start.PresentSettings;
-import zabra.server.start.StartInputs;
+import zabra.server.start.StartTrial;
+import zabra.server.start.StartTrial.Step;
 import zabra.server.verdict.Findings;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FailureText;
@@ -40,7 +41,7 @@ import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;
 
 /**
- * Finds out whether this server would come back as it runs now. It runs the steps of a start on
+ * Finds out whether this server would come back as it runs now. It runs the {@link StartTrial} on
  * today's files, but changes nothing and reads no data. One thread at a time, except for {@link
  * #checkFiles}.
  */
@@ -110,7 +111,6 @@ public final class NextStart {
         try {
             return tryStart();
         } catch (ConfigException e) {
-            String place = place(e);
             if (e.kind() == ConfigException.Kind.MYID_MISSING
                     && Files.exists(running.dirs().data().resolve("myid"))) {
                 return fails(
@@ -119,11 +119,11 @@ public final class NextStart {
                         "Take that back, or move the files while the server is stopped.");
             }
             return fails(
-                    "its configuration is refused: " + place,
+                    "its configuration is refused: " + place(e),
                     "Correct the file. zabra server --check zoo.cfg on its machine shows the whole"
                             + " error.");
         } catch (IOException | StorageException e) {
-            return fails(FailureText.of(e), "Correct that before the server stops.");
+            return fails(FailureText.of(e), FindingKind.RESTART_FAILS.advice());
         }
     }
 
@@ -135,10 +135,7 @@ public final class NextStart {
     private static List<Finding> fails(String why, String remedy) {
         return List.of(
                 FindingKind.RESTART_FAILS.found(
-                        "The server would not come back with its data: "
-                                + why
-                                + (why.endsWith(".") ? "" : "."),
-                        remedy));
+                        "A restart would fail: " + why + (why.endsWith(".") ? "" : "."), remedy));
     }
 
     private List<Finding> tryStart() throws IOException, ConfigException {
@@ -164,26 +161,16 @@ public final class NextStart {
                     Findings.restartUnknown(
                             "its configuration has come through a pipe", "Start it with a file."));
         }
-        checkDirectories(next);
-        next.dirs().verify();
-        certificates.check(next.tlsPorts());
-        checkLogins(next, Set.copyOf(changed));
-        next = StartInputs.withoutLogins(next, FileSystemDisk::new, _ -> {}, _ -> {});
+        next =
+                trial(next)
+                        .replace(Step.LOGINS, config -> checkLogins(config, Set.copyOf(changed)))
+                        .replace(Step.DATA, _ -> checkData().ifPresent(found::add))
+                        .require();
         compareMembers(next, changed);
-        checkAddresses(next, !changed.isEmpty());
-        checkNames(next);
-        if (!status.isServing()) {
-            found.add(
-                    Findings.restartUnknown(
-                            "it does not serve, and may be replacing its files",
-                            "Make it serve first."));
-        } else if (!storage.tryNextStart()) {
-            found.add(
-                    Findings.restartUnknown(
-                            "a snapshot or a log has changed or vanished",
-                            "Wait until the server has read or replaced these files. Its log says"
-                                    + " what it finds."));
+        if (!changed.isEmpty()) {
+            checkNewPorts(next);
         }
+        checkNames(next);
         StartFiles.changed(logins(), StartFiles.logins(next, false))
                 .forEach(file ->
                         (logins().containsKey(file) ? live : changed).add("the logins in " + file));
@@ -194,10 +181,34 @@ public final class NextStart {
                         found.add(
                                 Findings.restartUnknown(
                                         what + " since the start",
-                                        "Take the change back. Or run zabra check zoo.cfg on its"
-                                                + " machine, and restart the server while you"
-                                                + " watch.")));
+                                        "Run zabra check zoo.cfg on its machine, and restart the"
+                                            + " server while you watch. If nobody meant the change,"
+                                            + " take it back.")));
         return found;
+    }
+
+    /** The running server has proved its volumes, and has read its certificates. */
+    private StartTrial trial(ServerConfig next) {
+        return new StartTrial(next, _ -> {})
+                .replace(Step.VOLUMES, this::checkDirectories)
+                .replace(Step.CERTIFICATES, config -> certificates.check(config.tlsPorts()))
+                .without(Step.LOOPBACK);
+    }
+
+    private Optional<Finding> checkData() throws IOException {
+        if (!status.isServing()) {
+            return Optional.of(
+                    Findings.restartUnknown(
+                            "it does not serve, and may be replacing its files",
+                            "Make it serve first."));
+        }
+        return storage.tryNextStart()
+                ? Optional.empty()
+                : Optional.of(
+                        Findings.restartUnknown(
+                                "a snapshot or a log has changed or vanished",
+                                "Wait until the server has read or replaced these files. Its log"
+                                        + " says what it finds."));
     }
 
     /** A new line may need a new flag, such as the JAAS file, which only the next process reads. */
@@ -220,16 +231,15 @@ public final class NextStart {
         if (!live.isEmpty()) {
             found.add(
                     FindingKind.RESTART_DIFFERS.found(
-                            "A reload or a restart would change " + String.join(", ", live) + ".",
-                            "Take the change back. If you want the change, run zabra reload"
-                                    + " zoo.cfg."));
+                            "A reload or a restart would change " + String.join(", ", live) + "."));
         }
         if (!fixed.isEmpty()) {
             found.add(
                     FindingKind.RESTART_DIFFERS.found(
                             "A restart would change " + String.join(", ", fixed) + ".",
-                            "Take the change back. If you want the change, restart this server now,"
-                                    + " and check that it serves before you restart another."));
+                            "To apply the change, restart this server:"
+                                    + " docs/operations.md#restart-all-servers. If nobody meant it,"
+                                    + " take it back."));
         }
         return found;
     }
@@ -245,14 +255,21 @@ public final class NextStart {
                 keys.stream().collect(Collectors.toMap(KeyChange::key, change -> change));
         Set<String> changed = new TreeSet<>(byKey.keySet());
         try {
-            checkDirectories(next);
-            ServerConfig stored =
-                    StartInputs.withoutLogins(next, FileSystemDisk::new, _ -> {}, _ -> {});
+            boolean waits =
+                    keys.stream().anyMatch(change -> change.state().equals(KeyChange.WAITING));
+            StartTrial trial = trial(next).without(Step.DIRECTORIES, Step.DATA, Step.LOG);
+            if (!waits) {
+                trial.without(
+                        Step.CERTIFICATES,
+                        Step.LOGINS,
+                        Step.SHARED_PORTS,
+                        Step.PORTS,
+                        Step.ADDRESSES);
+            }
+            ServerConfig stored = trial.require();
             compareMembers(stored, changed);
-            if (keys.stream().anyMatch(change -> change.state().equals(KeyChange.WAITING))) {
-                certificates.check(next.tlsPorts());
-                ServerLogins _ = ServerLogins.read(next);
-                checkAddresses(stored, true);
+            if (waits) {
+                checkNewPorts(stored);
             }
         } catch (IOException | StorageException e) {
             throw new IOException(
@@ -385,30 +402,12 @@ public final class NextStart {
         }
     }
 
-    private void checkAddresses(ServerConfig next, boolean changed) throws IOException {
-        List<NeededPort> open = changed ? NeededPort.of(running) : List.of();
-        List<NeededPort> needed = NeededPort.of(next);
-        for (NeededPort port : needed) {
-            // Of several addresses for one port, a start needs only one.
-            if (needed.stream()
-                    .filter(same -> same.name().equals(port.name()))
-                    .noneMatch(NeededPort::isOnThisMachine)) {
-                throw new IOException(
-                        port
-                                + " is not an address of this machine. Correct the name or the"
-                                + " address");
-            }
+    private void checkNewPorts(ServerConfig next) throws IOException {
+        List<NeededPort> open = NeededPort.of(running);
+        for (NeededPort port : NeededPort.of(next)) {
             int number = port.address().getPort();
-            for (NeededPort other : needed) {
-                if (changed
-                        && number > 0
-                        && !other.name().equals(port.name())
-                        && other.overlaps(port)) {
-                    throw new IOException(port + " is also " + other + ". Choose another port");
-                }
-            }
             boolean isNew =
-                    changed
+                    port.isOnThisMachine()
                             && number != status.clientPort()
                             && number != status.secureClientPort()
                             && open.stream().noneMatch(port::overlaps);

@@ -5,43 +5,21 @@ import java.util.function.Consumer;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.config.ServerConfig;
-import zabra.server.data.DataVolumes;
 import zabra.server.data.DirectoryIdentity;
 import zabra.server.data.DiskFactory;
-import zabra.server.ensemble.LoopbackPorts;
 import zabra.server.ensemble.StoredMembership;
 import zabra.server.ports.ServerLogins;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
-import zabra.storage.FileSystemDisk;
 
 /**
- * What a server reads between its configuration and its data. The start and both checks use this
- * code.
+ * What a server reads between its configuration and its data. The start and the {@link StartTrial}
+ * use this code.
  *
  * @param config with the stored members
  */
 public record StartInputs(ServerConfig config, ServerLogins logins) {
     private static final int CONNECT_REQUEST_BYTES = 44;
-
-    /**
-     * Fails as the start would, but changes no file and opens no port. The caller verifies that the
-     * directories are writable.
-     *
-     * @throws zabra.storage.StorageException if the directory belongs to another server
-     */
-    public static StartInputs check(ServerConfig config, Consumer<String> warnings)
-            throws IOException {
-
-        certificates(config).close();
-        DataVolumes.check(config.dirs(), warnings);
-        StartInputs inputs = read(config, FileSystemDisk::new, warnings, warnings);
-        if (inputs.config.ensemble().isPresent()) {
-            SharedPorts.check(inputs.config.ensemble().get());
-            LoopbackPorts.warning(inputs.config.ensemble().get()).ifPresent(warnings);
-        }
-        return inputs;
-    }
 
     /** A server needs these first, for its health port. */
     public static Certificates certificates(ServerConfig config) throws StartException {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
+import zabra.server.start.StartTrial.Step;
 
 final class SharedPortsTest {
     @TempDir Path directory;
@@ -47,7 +48,7 @@ final class SharedPortsTest {
             throws Exception {
         ServerConfig config = config(first, second, everywhere);
         assertThatIOException()
-                .isThrownBy(() -> StartInputs.check(config, _ -> {}))
+                .isThrownBy(() -> new StartTrial(config, _ -> {}).without(Step.ADDRESSES).require())
                 .withMessageContainingAll("server.1 and server.2", "port 2888");
     }
 
@@ -61,7 +62,8 @@ final class SharedPortsTest {
     void otherAddressesMayHaveTheSamePorts(String first, String second, boolean everywhere)
             throws Exception {
         ServerConfig config = config(first, second, everywhere);
-        assertThatCode(() -> StartInputs.check(config, _ -> {})).doesNotThrowAnyException();
+        assertThatCode(() -> new StartTrial(config, _ -> {}).without(Step.ADDRESSES).require())
+                .doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -69,8 +71,11 @@ final class SharedPortsTest {
     void theChecksWarnOfPortsThatOnlyThisMachineReaches(boolean everywhere, int count)
             throws Exception {
         List<String> warnings = new ArrayList<>();
-        StartInputs.check(
-                config("127.0.1.1:2888:3888", "192.0.2.2:2888:3888", everywhere), warnings::add);
+        new StartTrial(
+                        config("127.0.1.1:2888:3888", "192.0.2.2:2888:3888", everywhere),
+                        warnings::add)
+                .without(Step.ADDRESSES)
+                .require();
         assertThat(warnings).filteredOn(text -> text.contains("loopback")).hasSize(count);
     }
 }

@@ -1,6 +1,5 @@
 package zabra.tools.check;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import zabra.server.config.ServerConfig;
@@ -9,8 +8,8 @@ import zabra.server.findings.FindingKind;
 import zabra.server.start.NeededPort;
 
 /**
- * Checks that a server can open its ports. It binds them without listening, so it disturbs no
- * server.
+ * Checks that no other process has a port of the server. It binds them without listening, so it
+ * disturbs no server.
  */
 final class PortCheck {
 
@@ -24,15 +23,9 @@ final class PortCheck {
             Optional<OwnerProcess> occupant,
             boolean starting,
             CheckReport report) {
-        List<NeededPort> earlier = new ArrayList<>();
+
         for (NeededPort port : NeededPort.of(config)) {
-            earlier.stream()
-                    .filter(port::overlaps)
-                    .forEach(other ->
-                            report.add(
-                                    FindingKind.PORT_TWICE.found(
-                                            port + " is also " + other + ".")));
-            earlier.add(port);
+
             boolean inUseByServer =
                     starting
                             || occupant.filter(server ->
@@ -42,11 +35,7 @@ final class PortCheck {
                                                                     NeededPort.CONSOLE)
                                                             .contains(port.name()))
                                     .isPresent();
-            if (!port.isOnThisMachine()) {
-                report.add(
-                        FindingKind.PORT_ADDRESS.found(
-                                port + " is not an address of this machine."));
-            } else if (!inUseByServer) {
+            if (!inUseByServer && port.isOnThisMachine()) {
                 port.bindError()
                         .ifPresent(why ->
                                 report.add(

@@ -1,6 +1,5 @@
 package zabra.tools.check;
 
-import java.io.IOException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.sasl.QuorumLogins;
@@ -12,39 +11,48 @@ import zabra.server.config.ServerConfig;
 import zabra.server.findings.Finding.Severity;
 import zabra.server.findings.FindingKind;
 import zabra.server.ports.ServerLogins;
-import zabra.server.start.StartInputs;
+import zabra.server.start.StartTrial;
+import zabra.server.start.StartTrial.Step;
 import zabra.server.survey.ClientAddresses;
-import zabra.storage.StorageException;
 
-/** Runs the first steps of a server's start, and checks that clients can log in. */
+/** Reports the {@link StartTrial}, and checks that clients can log in. */
 final class StartCheck {
     private StartCheck() {}
 
-    /** Returns the configuration with the stored members, or the given one after a failure. */
+    /** Returns the configuration with the stored members, if they can be read. */
     static ServerConfig check(ServerConfig config, boolean running, CheckReport report) {
-        try {
-            config.dirs().verify();
-            StartInputs inputs =
-                    StartInputs.check(
-                            config, text -> report.add(FindingKind.START_NOTE.found(text)));
-            logins(config.auth(), inputs.logins(), running, report);
-            return config.withEnsemble(
-                    inputs.config()
-                            .ensemble()
-                            .map(stored ->
-                                    withHosts(
-                                            stored,
-                                            config.ensemble().orElseThrow().membership(),
-                                            report)));
-        } catch (IOException | StorageException e) {
-            // ConfigCheck has reported the stores.
-            if (!(e.getCause() instanceof TlsException)) {
-                report.add(
-                        FindingKind.START_REFUSED.found(
-                                "The server would not start: " + e.getMessage()));
+        // DirectoryCheck reads all data, and the command has checked the log.
+        StartTrial trial =
+                new StartTrial(config, text -> report.add(FindingKind.START_NOTE.found(text)))
+                        .without(Step.DATA, Step.LOG);
+        boolean refused = false;
+        for (StartTrial.Problem problem : trial.run()) {
+            String text = problem.cause().getMessage();
+            if (problem.step() == Step.PORTS) {
+                report.add(FindingKind.PORT_TWICE.found(text + "."));
+            } else if (problem.step() == Step.ADDRESSES) {
+                report.add(FindingKind.PORT_ADDRESS.found(text + "."));
+            } else if (!refused) {
+                refused = true;
+                // ConfigCheck has reported the stores.
+                if (!(problem.cause().getCause() instanceof TlsException)) {
+                    report.add(
+                            FindingKind.START_REFUSED.found("The server would not start: " + text));
+                }
             }
+        }
+        if (refused) {
             return config;
         }
+        logins(config.auth(), trial.logins().orElseThrow(), running, report);
+        return config.withEnsemble(
+                trial.config()
+                        .ensemble()
+                        .map(stored ->
+                                withHosts(
+                                        stored,
+                                        config.ensemble().orElseThrow().membership(),
+                                        report)));
     }
 
     /** A server replaces wildcards by the hosts in its file. Reports those that remain. */
