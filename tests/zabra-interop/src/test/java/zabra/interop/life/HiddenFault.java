@@ -203,8 +203,9 @@ record HiddenFault(String name, String finding, String words, String plant, Stri
         return change(name, FAILS, file.replaceAll(".*/", ""), file, command);
     }
 
+    /** A running server keeps its old certificates, but a start would take the new ones. */
     private static HiddenFault replace(String name, String file, String other) {
-        return change(name, LINK, "certificates", file, "cp " + other);
+        return change(name, FAILS, "certificate", file, "cp " + other);
     }
 
     private static HiddenFault healed(String name, String command) {
