@@ -12,10 +12,11 @@ import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.control.Caller;
+import zabra.server.control.Dispatcher;
 import zabra.server.ports.HttpPorts;
 import zabra.server.run.Fatal;
 import zabra.server.scaling.VoterScaling;
-import zabra.server.survey.ReportSource;
 
 /**
  * The steps that let a server stop without a failover and without losing replies. A failed server
@@ -58,7 +59,7 @@ final class GracefulStop {
     }
 
     /** Serves until the other voters can continue without this one. */
-    void awaitOtherVoters(Optional<VoterScaling> scaling, HttpPorts pages, ReportSource members) {
+    void awaitOtherVoters(Optional<VoterScaling> scaling, HttpPorts pages, Dispatcher dispatcher) {
         EnsembleConfig ensemble = config.ensemble().orElse(null);
         if (ensemble == null || ensemble.observer() || fatal.isEnding()) {
             return;
@@ -67,7 +68,7 @@ final class GracefulStop {
         scaling.ifPresent(
                 voters -> voters.awaitRemoval(pauses(Math.max(REMOVAL_SECONDS, seconds))));
         if (seconds > 0) {
-            pages.awaitOtherVoters(ensemble, members, pauses(seconds));
+            pages.awaitOtherVoters(ensemble, dispatcher.membersFor(Caller.MEMBER), pauses(seconds));
         }
     }
 

@@ -498,8 +498,7 @@ public final class ZabraServer implements AutoCloseable {
             pages.startConsole(config, console.get().pages());
         }
         pages.startAdmin(admin);
-        parts.push(
-                () -> stop.awaitOtherVoters(scaling, pages, dispatcher.membersFor(Caller.MEMBER)));
+        parts.push(() -> stop.awaitOtherVoters(scaling, pages, dispatcher));
         parts.push(events.audit()::stopping);
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Membership;
+import zabra.json.JsonRecords;
 import zabra.protocol.Zxid;
 import zabra.server.findings.Finding;
 import zabra.server.findings.Finding.Severity;
@@ -48,8 +49,6 @@ public record Assessment(
      * @param id -1 if it is unknown
      * @param behind how many transactions of the leader it lacks
      * @param member whether the server lines list it; empty without known members
-     * @param mayStop the word of the {@link Judge}
-     * @param stopFindings the ids of the findings behind that word
      */
     public record Server(
             long id,
@@ -61,8 +60,14 @@ public record Assessment(
             Optional<Long> behind,
             Optional<MemberStatus.Counters> counters,
             Optional<Boolean> member,
-            String mayStop,
-            List<String> stopFindings) {}
+            @JsonRecords.Inline Stop stop) {}
+
+    /**
+     * The verdict of the {@link Judge} about one server.
+     *
+     * @param stopFindings the ids of the findings behind that verdict
+     */
+    public record Stop(String mayStop, List<String> stopFindings) {}
 
     /**
      * @param members empty for a standalone server, and if they are unknown
@@ -187,7 +192,8 @@ public record Assessment(
                 status.filter(_ -> server.serves()).flatMap(all -> all.behind(server)),
                 Optional.of(server.counters()).filter(known -> known.millis() != -1),
                 status.filter(_ -> server.sid() >= 0).map(all -> all.isMember(server.sid())),
-                stop.answer().word(),
-                stop.findings().stream().map(Finding::id).distinct().toList());
+                new Stop(
+                        stop.answer().word(),
+                        stop.findings().stream().map(Finding::id).distinct().toList()));
     }
 }

@@ -277,7 +277,7 @@ final class AssessmentTest {
     void onlyTheServerWithTheSlowDiskMayStop() {
         server(2).own = FindingKind.SERVER_DISK_SLOW.found("Waits.");
         assertThat(stops()).containsExactly("no", "yes", "no");
-        assertThat(assess().servers().getFirst().stopFindings())
+        assertThat(assess().servers().getFirst().stop().stopFindings())
                 .containsExactly("ensemble-failover");
     }
 
@@ -306,7 +306,7 @@ final class AssessmentTest {
     }
 
     private List<String> stops() {
-        return assess().servers().stream().map(Assessment.Server::mayStop).toList();
+        return assess().servers().stream().map(one -> one.stop().mayStop()).toList();
     }
 
     @Test

@@ -41,17 +41,17 @@ public final class StatusText {
                             server.mode()
                                     + (server.member().orElse(true) ? "" : ", no member")
                                     + (behind == 0 ? "" : ", " + behind + " behind"),
-                            mayStop(server)));
+                            mayStop(server.stop())));
         }
         lines.addAll(servers.lines());
         return String.join("\n", lines);
     }
 
-    private static String mayStop(Assessment.Server server) {
+    private static String mayStop(Assessment.Stop stop) {
         boolean outage =
-                server.mayStop().equals(StopVerdict.Answer.YES.word())
-                        && !server.stopFindings().isEmpty();
-        return server.mayStop() + (outage ? ", with an outage" : "");
+                stop.mayStop().equals(StopVerdict.Answer.YES.word())
+                        && !stop.stopFindings().isEmpty();
+        return stop.mayStop() + (outage ? ", with an outage" : "");
     }
 
     private static String label(Assessment.Line finding) {

@@ -77,8 +77,9 @@ final class OneJudgeTest {
                                         .map(one ->
                                                 String.valueOf(((Map<?, ?>) one).get("mayStop"))))
                 .containsExactlyElementsOf(
-                        status.servers().stream().map(Assessment.Server::mayStop).toList());
-        boolean allMayStop = status.servers().stream().allMatch(one -> one.mayStop().equals("yes"));
+                        status.servers().stream().map(one -> one.stop().mayStop()).toList());
+        boolean allMayStop =
+                status.servers().stream().allMatch(one -> one.stop().mayStop().equals("yes"));
         if (status.quorum()) {
             assertThat(checkPasses(OptionalLong.empty()))
                     .as("the check of all servers")
@@ -93,8 +94,8 @@ final class OneJudgeTest {
             compareAlarm();
         }
         for (Assessment.Server server : status.servers()) {
-            seen.merge(server.mayStop(), 1, Integer::sum);
-            server.stopFindings().forEach(id -> seen.merge(id, 1, Integer::sum));
+            seen.merge(server.stop().mayStop(), 1, Integer::sum);
+            server.stop().stopFindings().forEach(id -> seen.merge(id, 1, Integer::sum));
             if (!ensemble.role(server.id()).equals("looking")) {
                 compareStop(server, status);
             }
@@ -109,8 +110,8 @@ final class OneJudgeTest {
 
     private void compareStop(Assessment.Server server, Assessment status) {
         long sid = server.id();
-        boolean yes = server.mayStop().equals("yes");
-        boolean outage = server.stopFindings().contains("ensemble-fragile");
+        boolean yes = server.stop().mayStop().equals("yes");
+        boolean outage = server.stop().stopFindings().contains("ensemble-fragile");
         // Beside a server that does not serve, the check asks about each server.
         if (status.quorum() && !server.mode().equals("silent")) {
             assertThat(checkPasses(OptionalLong.of(sid)))
@@ -132,7 +133,7 @@ final class OneJudgeTest {
                         GeneratedEnsemble.Fault.CLOSED_CLIENT_PORT))) {
             boolean endangers =
                     !Collections.disjoint(
-                            server.stopFindings(),
+                            server.stop().stopFindings(),
                             List.of("ensemble-at-risk", "ensemble-failover"));
             assertThat(waits(sid))
                     .as("the wait of server %d", sid)
