@@ -118,7 +118,9 @@ public final class Backup {
         return finish(zip, summary.of(cluster));
     }
 
-    /** As {@link #write}, for the server itself. It compresses less, because the server waits. */
+    /**
+     * As {@link #write}, for the server itself. It compresses less, to leave the cores to clients.
+     */
     static Summary writeQuickly(
             Disk snapshots,
             Disk logs,

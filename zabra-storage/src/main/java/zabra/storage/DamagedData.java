@@ -64,12 +64,7 @@ public final class DamagedData {
         // The next start would delete the files beside that mark.
         UnfinishedCopy.finish(snapshots);
         NewestLog.forget(snapshots);
-        int last =
-                files(snapshots, logs).stream()
-                        .mapToInt(name -> Integer.parseInt(NAME.matcher(name).replaceFirst("$1")))
-                        .max()
-                        .orElse(0);
-        String prefix = "damaged-" + (last + 1) + ".";
+        String prefix = nextPrefix(snapshots, logs);
         for (Disk disk : List.of(logs, snapshots)) {
             for (String name : disk.list()) {
                 if (StorageNames.looksLikeLog(name)
@@ -81,6 +76,16 @@ public final class DamagedData {
             disk.syncDirectory();
         }
         return prefix;
+    }
+
+    /** A prefix that no file has yet. */
+    static String nextPrefix(Disk snapshots, Disk logs) throws IOException {
+        int last =
+                files(snapshots, logs).stream()
+                        .mapToInt(name -> Integer.parseInt(NAME.matcher(name).replaceFirst("$1")))
+                        .max()
+                        .orElse(0);
+        return "damaged-" + (last + 1) + ".";
     }
 
     /** The copy is complete, and is no {@link UnfinishedCopy} any more. */

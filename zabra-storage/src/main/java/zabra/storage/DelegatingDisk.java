@@ -50,6 +50,11 @@ public class DelegatingDisk implements Disk {
     }
 
     @Override
+    public boolean link(String existing, String name) throws IOException {
+        return disk.link(existing, name);
+    }
+
+    @Override
     public void delete(String name) throws IOException {
         disk.delete(name);
     }

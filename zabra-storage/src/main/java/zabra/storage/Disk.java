@@ -33,6 +33,14 @@ public interface Disk {
     /** Renames over an existing file, atomically. */
     void rename(String from, String to) throws IOException;
 
+    /**
+     * Gives a file a second name, as a hard link. Returns false if this disk cannot do that. {@link
+     * #syncDirectory} makes the name durable.
+     */
+    default boolean link(String existing, String name) throws IOException {
+        return false;
+    }
+
     void delete(String name) throws IOException;
 
     /** Makes created, renamed and deleted names durable. */

@@ -6,6 +6,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -191,6 +192,20 @@ public final class FileSystemDisk implements Disk {
                 path(to),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Override
+    public boolean link(String existing, String name) throws IOException {
+        if (Files.isSymbolicLink(path(existing))) {
+            // The new name would not keep the data.
+            return false;
+        }
+        try {
+            Files.createLink(path(name), path(existing));
+            return true;
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            return false;
+        }
     }
 
     @Override

@@ -67,7 +67,9 @@ public final class LogTruncation {
 
     private void remove(long zxid, List<StorageNames.Named> tooNew, Cut cut, BeforeRemoval before)
             throws IOException {
-        before.run();
+        before.run(
+                Optional.ofNullable(cut.file)
+                        .map(file -> new BeforeRemoval.ShortenedLog(file, cut.end)));
         NewestLog.keepUpTo(snapshots, logs, zxid);
         for (StorageNames.Named snapshot : tooNew) {
             snapshots.delete(snapshot.name());

@@ -5,16 +5,22 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import zabra.storage.BeforeRemoval.ShortenedLog;
 
 /**
  * Saves the data of a server before the server replaces or truncates it. The other servers may have
  * lost their disks, so this may be the last copy.
  *
  * <p>Each copy is a {@link Backup} named {@code replaced-NUMBER-zxid-ZXID-znodes-COUNT.zip}. It
- * gets this name only when it is complete and durable. One thread.
+ * gets this name only when it is complete and durable.
+ *
+ * <p>The ensemble may be waiting for this server. So {@link #save} only makes {@link LinkedFiles},
+ * and another thread writes the copy. Thread-safe.
  */
 public final class ReplacedData {
     /** A server keeps at most this many copies. */
@@ -37,12 +43,16 @@ public final class ReplacedData {
     private final Disk logs;
     private final Disk home;
     private final Consumer<String> warnings;
+    private final Executor background;
 
     /**
      * @param home where the copies are: the dataDir, so that they outlive its {@code version-2}
      * @param warnings gets a line for each copy that is saved or deleted
+     * @param background writes the copies
      */
-    public ReplacedData(Disk snapshots, Disk logs, Disk home, Consumer<String> warnings) {
+    public ReplacedData(
+            Disk snapshots, Disk logs, Disk home, Consumer<String> warnings, Executor background) {
+        this.background = background;
         this.snapshots = snapshots;
         this.logs = logs;
         this.home = home;
@@ -66,34 +76,99 @@ public final class ReplacedData {
         return copies;
     }
 
+    /** Whether this directory of snapshots has data whose copy is not written yet. */
+    public static boolean isUnfinished(Disk snapshots) throws IOException {
+        for (long number : LinkedFiles.numbers(snapshots)) {
+            if (new LinkedFiles(snapshots, snapshots, number).areNeeded()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Saves the data, unless it has no transaction. The log must not be written meanwhile. If this
-     * method throws, the caller must leave the data as it is.
+     * method throws, the caller must leave the data as it is. Call {@link #finishLater} after the
+     * removal.
      *
-     * @param why what is about to happen to the data, for the log
+     * <p>The time grows with the data only if an earlier copy is unfinished, or if the file system
+     * has no hard links.
+     *
+     * @param why what is about to happen to the data, for the log; one line
      */
-    public void save(String why) throws IOException {
-        if (isEmpty()) {
-            return;
-        }
-        List<Copy> before = copies(home);
-        long number = before.isEmpty() ? 1 : before.getLast().number() + 1;
+    public synchronized void save(String why, Optional<ShortenedLog> shortened) throws IOException {
         String failed = why + ", but the server cannot save its data first: ";
-        String name;
         try {
-            name = write(number);
+            // The removal could shorten a log that the earlier copy needs.
+            finish();
+            if (isEmpty()) {
+                return;
+            }
+            long number = lastNumber() + 1;
+            if (!new LinkedFiles(snapshots, logs, number).create(why, shortened)) {
+                write(new LinkedFiles.Data(why, snapshots, logs), number);
+                deleteSurplus();
+            }
         } catch (IOException e) {
             throw new IOException(failed + e.getMessage(), e);
         } catch (StorageException e) {
             throw new StorageException(e.kind(), failed + e.getMessage(), e);
         }
-        warnings.accept(
-                why
-                        + ". The server saved its data in "
-                        + home.describe(name)
-                        + ". If the ensemble lacks no data, you can delete that file. Otherwise"
-                        + " zabra restore reads it");
+    }
+
+    /** Writes the unfinished copy in the background, also that of an earlier process. */
+    public void finishLater() {
+        background.execute(() -> {
+            try {
+                finish();
+            } catch (IOException e) {
+                warnings.accept(
+                        "The server cannot finish a saved copy: "
+                                + e.getMessage()
+                                + ". The data stays in the files "
+                                + snapshots.describe("replacing-*")
+                                + ". Free space or repair the disk, and restart the server");
+            }
+        });
+    }
+
+    private synchronized void finish() throws IOException {
+        for (long number : LinkedFiles.numbers(snapshots)) {
+            LinkedFiles linked = new LinkedFiles(snapshots, logs, number);
+            if (linked.areNeeded()) {
+                finish(linked);
+            }
+            linked.deleteIfUnused();
+        }
+    }
+
+    private void finish(LinkedFiles linked) throws IOException {
+        try {
+            if (copies(home).stream().noneMatch(copy -> copy.number() == linked.number())) {
+                write(linked.open(), linked.number());
+            }
+        } catch (StorageException e) {
+            warnings.accept(
+                    "The server cannot finish a saved copy: "
+                            + e.problem()
+                            + ". Its files are now named "
+                            + linked.keepAsDamaged()
+                            + "*. Check the disk. If the ensemble lacks no data, delete these"
+                            + " files");
+            return;
+        }
+        // An earlier process may have ended before the name of the copy was durable.
+        home.syncDirectory();
         deleteSurplus();
+        linked.release();
+    }
+
+    private long lastNumber() throws IOException {
+        List<Long> numbers = new ArrayList<>(List.of(0L));
+        copies(home).forEach(copy -> numbers.add(copy.number()));
+        numbers.addAll(LinkedFiles.numbers(snapshots));
+        numbers.addAll(LinkedFiles.numbers(logs));
+        return Collections.max(numbers);
     }
 
     private boolean isEmpty() throws IOException {
@@ -101,23 +176,25 @@ public final class ReplacedData {
             return false;
         }
         for (StorageNames.Named log : StorageNames.logs(logs)) {
-            try (TxnLogReader reader = new TxnLogReader(logs, log.name())) {
-                if (reader.isUsable() && reader.next()) {
-                    return false;
-                }
+            if (TxnLogReader.hasRecord(logs, log.name())) {
+                return false;
             }
         }
         return true;
     }
 
-    private String write(long number) throws IOException {
+    private void write(LinkedFiles.Data data, long number) throws IOException {
         ZnodeCounter znodes = new ZnodeCounter();
         Backup.Summary summary;
         try (DiskFile file = home.open(TEMPORARY)) {
             file.truncate(0);
             summary =
                     Backup.writeQuickly(
-                            snapshots, logs, DiskFileStreams.output(file), warnings, znodes);
+                            data.snapshots(),
+                            data.logs(),
+                            DiskFileStreams.output(file),
+                            warnings,
+                            znodes);
             file.sync();
         } catch (IOException | StorageException e) {
             if (home.exists(TEMPORARY)) {
@@ -135,7 +212,12 @@ public final class ReplacedData {
                         + ".zip";
         home.rename(TEMPORARY, name);
         home.syncDirectory();
-        return name;
+        warnings.accept(
+                data.why()
+                        + ". The server saved its data in "
+                        + home.describe(name)
+                        + ". If the ensemble lacks no data, you can delete that file. Otherwise"
+                        + " zabra restore reads it");
     }
 
     private void deleteSurplus() throws IOException {

@@ -31,6 +31,7 @@ public final class SimulatedDisk implements Disk {
     private boolean failOnce;
     private long capacity = Long.MAX_VALUE;
     private long syncs;
+    private long countings;
 
     public SimulatedDisk() {
         this("simulated");
@@ -113,6 +114,9 @@ public final class SimulatedDisk implements Disk {
         Content current = new Content();
         final List<Change> changes = new ArrayList<>();
         long modified;
+
+        /** The last {@link #used} that has counted this file, which may have two names. */
+        long counted;
     }
 
     // Faults.
@@ -273,6 +277,15 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
+    public synchronized boolean link(String existing, String name) throws IOException {
+        checkName(name);
+        Inode inode = existing(existing);
+        step("link " + existing);
+        changeName(new NameChange(name, inode, null));
+        return true;
+    }
+
+    @Override
     public synchronized void delete(String name) throws IOException {
         existing(name);
         step("delete " + name);
@@ -327,8 +340,10 @@ public final class SimulatedDisk implements Disk {
 
     private long used() {
         long used = 0;
+        countings++;
         for (Inode inode : names.values()) {
-            used += inode.current.size;
+            used += inode.counted == countings ? 0 : inode.current.size;
+            inode.counted = countings;
         }
         return used;
     }

@@ -345,7 +345,7 @@ public final class Snapshots {
                                 + " files");
                 repair = null;
             }
-            before.run();
+            before.run(Optional.empty());
             if (copying) {
                 UnfinishedCopy.begin(snapshots);
             }

@@ -90,6 +90,11 @@ public final class TrialDisk extends DelegatingDisk implements Closeable {
     }
 
     @Override
+    public boolean link(String existing, String name) {
+        return false;
+    }
+
+    @Override
     public void delete(String name) throws IOException {
         if (!exists(name)) {
             throw new NoSuchFileException(describe(name));

@@ -375,13 +375,11 @@ public final class TxnLog implements Closeable {
     }
 
     private void refuseToOverwriteRecords(String name) throws IOException {
-        try (TxnLogReader reader = new TxnLogReader(disk, name)) {
-            if (reader.isUsable() && reader.next()) {
-                throw new StorageException(
-                        disk.describe(name)
-                                + " holds transactions already and would be overwritten: another"
-                                + " server may be using this directory");
-            }
+        if (TxnLogReader.hasRecord(disk, name)) {
+            throw new StorageException(
+                    disk.describe(name)
+                            + " holds transactions already and would be overwritten: another"
+                            + " server may be using this directory");
         }
     }
 

@@ -266,4 +266,11 @@ public final class TxnLogReader implements Closeable {
     public void close() throws IOException {
         file.close();
     }
+
+    /** Whether that file has a transaction. */
+    static boolean hasRecord(Disk disk, String name) throws IOException {
+        try (TxnLogReader reader = new TxnLogReader(disk, name)) {
+            return reader.isUsable() && reader.next();
+        }
+    }
 }

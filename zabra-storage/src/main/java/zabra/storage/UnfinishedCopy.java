@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * The file {@code copying} beside the snapshots. It marks a server that began without data and is
@@ -46,7 +47,7 @@ public final class UnfinishedCopy {
             return;
         }
         StateInstallation.complete(snapshots, logs);
-        before.run();
+        before.run(Optional.empty());
         NewestLog.forget(snapshots);
         for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
             logs.delete(log.name());

@@ -11,8 +11,9 @@
  * </ul>
  *
  * <p>Nothing here starts a thread. The log has one writer and snapshots another; recovery comes
- * before both. Only {@link zabra.storage.Snapshots} takes a lock, so that files are created and
- * deleted one change at a time. A reader that sends the log to other servers ({@link
- * zabra.storage.HistoryRange}) takes no lock, and is told when a file is gone.
+ * before both. Only {@link zabra.storage.Snapshots} and {@link zabra.storage.ReplacedData} take a
+ * lock, so that files are created and deleted one change at a time. A reader that sends the log to
+ * other servers ({@link zabra.storage.HistoryRange}) takes no lock, and is told when a file is
+ * gone.
  */
 package zabra.storage;

@@ -24,7 +24,7 @@ final class DamagedDataTest {
     private static void repair(Disk disk) throws IOException {
         Snapshots files = new Snapshots(disk, disk, Snapshots.Compression.NONE);
         files.expectRepair(_ -> {});
-        files.install(Histories.state(8, 3, 10), true, () -> {});
+        files.install(Histories.state(8, 3, 10), true, _ -> {});
         Histories.write(disk, DamageSearchTest.SMALL, 9, 11);
         files.admit(Histories.state(0, 0, 0));
     }
@@ -43,7 +43,7 @@ final class DamagedDataTest {
             disk.heal();
 
             try {
-                UnfinishedCopy.discard(disk, disk, () -> {});
+                UnfinishedCopy.discard(disk, disk, _ -> {});
                 Histories.recover(disk);
             } catch (StorageException e) {
                 assertThat(DamagedData.isReplaceable(e, disk)).as("seed %d", seed).isTrue();

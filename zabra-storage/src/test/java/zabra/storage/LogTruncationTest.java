@@ -51,7 +51,7 @@ class LogTruncationTest {
     void anyZxidOfTheHistoryBecomesItsLast() throws IOException {
         for (long zxid : everything()) {
             SimulatedDisk disk = history();
-            assertThat(new LogTruncation(disk, disk).truncate(zxid, () -> {})).isTrue();
+            assertThat(new LogTruncation(disk, disk).truncate(zxid, _ -> {})).isTrue();
             assertThat(recover(disk).lastZxid()).isEqualTo(zxid);
             assertThat(recover(disk).snapshotZxid()).isLessThanOrEqualTo(zxid);
             // The log goes on from there.
@@ -65,7 +65,7 @@ class LogTruncationTest {
         for (long zxid : new long[] {10, 0x100000000L, 0x100000005L, 0x200000001L}) {
             SimulatedDisk disk = history();
             List<String> before = disk.list();
-            assertThat(new LogTruncation(disk, disk).truncate(zxid, () -> {})).isFalse();
+            assertThat(new LogTruncation(disk, disk).truncate(zxid, _ -> {})).isFalse();
             assertThat(disk.list()).isEqualTo(before);
             assertThat(recover(disk).lastZxid()).isEqualTo(0x100000004L);
         }
@@ -74,12 +74,12 @@ class LogTruncationTest {
     @Test
     void snapshotsThatMayHoldMoreAreDropped() throws IOException {
         SimulatedDisk disk = history();
-        assertThat(new LogTruncation(disk, disk).truncate(7, () -> {})).isTrue();
+        assertThat(new LogTruncation(disk, disk).truncate(7, _ -> {})).isTrue();
         assertThat(disk.list()).containsExactly("log.1", "log.6", "snapshot.0", "snapshot.5");
         // A fuzzy snapshot: named 5, with transactions up to 8 inside.
         SimulatedDisk fuzzy = history();
         fuzzy.rename("snapshot.8", "snapshot.5");
-        assertThat(new LogTruncation(fuzzy, fuzzy).truncate(7, () -> {})).isTrue();
+        assertThat(new LogTruncation(fuzzy, fuzzy).truncate(7, _ -> {})).isTrue();
         assertThat(fuzzy.list()).containsExactly("log.1", "log.6", "snapshot.0");
     }
 
@@ -87,7 +87,7 @@ class LogTruncationTest {
     void onlyTheNewestFittingSnapshotIsRead() throws IOException {
         SimulatedDisk disk = history();
         ReadBytes read = new ReadBytes(disk);
-        assertThat(new LogTruncation(read, read).truncate(9, () -> {})).isTrue();
+        assertThat(new LogTruncation(read, read).truncate(9, _ -> {})).isTrue();
         assertThat(read.byFile.keySet()).containsOnly("snapshot.8", "log.6");
     }
 
@@ -106,7 +106,7 @@ class LogTruncationTest {
             log.rest();
             ReadBytes read = new ReadBytes(disk);
 
-            assertThat(new LogTruncation(read, read).truncateUnapplied(zxid, log, () -> {}))
+            assertThat(new LogTruncation(read, read).truncateUnapplied(zxid, log, _ -> {}))
                     .isTrue();
 
             assertThat(read.byFile).hasSize(1).doesNotContainKey("snapshot.0");
@@ -119,8 +119,8 @@ class LogTruncationTest {
     void unappliedTransactionsOfAnEarlierProcessAreFoundToo() throws IOException {
         SimulatedDisk disk = history();
         TxnLog log = new TxnLog(disk, SMALL);
-        assertThat(new LogTruncation(disk, disk).truncateUnapplied(10, log, () -> {})).isFalse();
-        assertThat(new LogTruncation(disk, disk).truncateUnapplied(9, log, () -> {})).isTrue();
+        assertThat(new LogTruncation(disk, disk).truncateUnapplied(10, log, _ -> {})).isFalse();
+        assertThat(new LogTruncation(disk, disk).truncateUnapplied(9, log, _ -> {})).isTrue();
         assertThat(recover(disk).lastZxid()).isEqualTo(9);
     }
 
@@ -136,7 +136,7 @@ class LogTruncationTest {
                     public long modifiedMillis(String name) throws IOException {
                         if (name.equals("snapshot.5")) {
                             FutureTask<Boolean> task =
-                                    new FutureTask<>(() -> files[0].truncate(9, () -> {}));
+                                    new FutureTask<>(() -> files[0].truncate(9, _ -> {}));
                             new Thread(task).start();
                             truncated.add(assertDoesNotThrow(() -> task.get()));
                         }
@@ -183,7 +183,7 @@ class LogTruncationTest {
     void withoutASnapshotToStartFromNothingIsCut() throws IOException {
         SimulatedDisk disk = history();
         disk.delete("snapshot.0");
-        assertThat(new LogTruncation(disk, disk).truncate(4, () -> {})).isFalse();
+        assertThat(new LogTruncation(disk, disk).truncate(4, _ -> {})).isFalse();
         assertThat(recover(disk).lastZxid()).isEqualTo(0x100000004L);
     }
 
@@ -196,7 +196,7 @@ class LogTruncationTest {
                     disk.failAfter(fail);
                     boolean done = false;
                     try {
-                        done = new LogTruncation(disk, disk).truncate(zxid, () -> {});
+                        done = new LogTruncation(disk, disk).truncate(zxid, _ -> {});
                     } catch (IOException e) {
                         // The power fails here.
                     }
@@ -219,7 +219,7 @@ class LogTruncationTest {
             snapshot(snapshots, 0);
             Histories.write(logs, SMALL, 1, 9);
             snapshot(snapshots, 8);
-            assertThat(new LogTruncation(snapshots, logs).truncate(7, () -> {})).isTrue();
+            assertThat(new LogTruncation(snapshots, logs).truncate(7, _ -> {})).isTrue();
             snapshots.crash(new SplittableRandom(seed));
             logs.crash(new SplittableRandom(seed));
             assertThat(

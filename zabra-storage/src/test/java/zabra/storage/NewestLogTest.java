@@ -176,7 +176,7 @@ final class NewestLogTest {
         logs = new SimulatedDisk("empty");
         Snapshots files = snapshots();
         files.expectRepair(_ -> {});
-        files.install(Histories.state(3, 0, 0), true, () -> {});
+        files.install(Histories.state(3, 0, 0), true, _ -> {});
         files.admit(Histories.state(0, 0, 0));
         assertThat(start(AGREED).lastZxid()).isEqualTo(3);
 
@@ -270,11 +270,11 @@ final class NewestLogTest {
             files.write(Histories.state(0, 0, 0));
             log.rest();
             hasWrite[0] = keep > 0;
-            assertThat(files.truncate(keep, () -> {})).isTrue();
+            assertThat(files.truncate(keep, _ -> {})).isTrue();
             log.continueAfter(keep);
         }
         hasWrite[0] = false;
-        files.install(Histories.state(0, 1, 1), true, () -> {});
+        files.install(Histories.state(0, 1, 1), true, _ -> {});
         log.continueAfter(0);
         Histories.append(log, 1, 20);
         log.sync();

@@ -78,7 +78,7 @@ class RecoveredLogTest {
     void aTruncatedLogIsMarkedAsSynced() throws IOException {
         snapshot(0);
         Histories.write(disk, SMALL, 1, 3);
-        new LogTruncation(disk, disk).truncate(2, () -> {});
+        new LogTruncation(disk, disk).truncate(2, _ -> {});
         assertClosedAt(END - RECORD_BYTES);
     }
 
@@ -86,7 +86,7 @@ class RecoveredLogTest {
     void aLogOfZooKeeperGetsNoMark() throws IOException {
         Histories.copyResource("log.1", disk);
         Histories.copyResource("snapshot.0", disk);
-        new LogTruncation(disk, disk).truncate(2, () -> {});
+        new LogTruncation(disk, disk).truncate(2, _ -> {});
         byte[] bytes = Histories.bytes(disk, "log.1");
         assertThat(bytes[bytes.length - 1]).isEqualTo(LogFormat.END_OF_RECORD);
     }
@@ -169,7 +169,7 @@ class RecoveredLogTest {
         try (LogCursor cursor = new StoredHistory(counted, counted).after(0)) {
             cursor.copyUpTo(4, 1 << 20, new ByteArrayOutputStream());
         }
-        new LogTruncation(counted, counted).truncate(4, () -> {});
+        new LogTruncation(counted, counted).truncate(4, _ -> {});
         disk.corrupt("log.1", 0, 1);
         assertThatThrownBy(() -> Histories.recover(counted)).isInstanceOf(StorageException.class);
         assertThat(counted.calls("close")).hasSameSizeAs(counted.calls("open"));
@@ -242,7 +242,7 @@ class RecoveredLogTest {
         Histories.write(disk, SMALL, 1, 2);
         Histories.write(disk, SMALL, 3, 5);
         snapshot(3);
-        assertThat(new LogTruncation(disk, disk).truncate(3, () -> {})).isTrue();
+        assertThat(new LogTruncation(disk, disk).truncate(3, _ -> {})).isTrue();
         disk.delete("snapshot.3");
         assertThat(Histories.recover(disk).zxids).containsExactly(1L, 2L, 3L);
     }

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,11 +16,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReplacedDataTest {
     private static final TxnLogOptions SMALL = new TxnLogOptions(4096, 0, true);
 
+    private static final Backup.Summary WHOLE = new Backup.Summary(5, 9, 4);
+
     private final List<String> warnings = new ArrayList<>();
 
     enum Removal {
         INSTALL,
         TRUNCATE,
+        TRUNCATE_AFTER_SNAPSHOT,
         DISCARD
     }
 
@@ -38,12 +42,35 @@ class ReplacedDataTest {
     }
 
     private void remove(Removal removal, Disk disk, Disk home) throws IOException {
-        BeforeRemoval save = () -> new ReplacedData(disk, disk, home, warnings::add).save("Why");
+        removeWithoutCopy(removal, disk, home).finishLater();
+    }
+
+    private ReplacedData removeWithoutCopy(Removal removal, Disk disk, Disk home)
+            throws IOException {
+        ReplacedData replaced = new ReplacedData(disk, disk, home, warnings::add, Runnable::run);
+        BeforeRemoval save = shortened -> replaced.save("Why", shortened);
         switch (removal) {
             case INSTALL -> files(disk).install(Histories.state(0, 0, 0), true, save);
             case TRUNCATE -> files(disk).truncate(2, save);
+            case TRUNCATE_AFTER_SNAPSHOT -> files(disk).truncate(7, save);
             case DISCARD -> UnfinishedCopy.discard(disk, disk, save);
         }
+        return replaced;
+    }
+
+    private static Backup.Summary firstCopy(Disk home) throws IOException {
+        SimulatedDisk restored = new SimulatedDisk();
+        byte[] zip = Histories.bytes(home, "replaced-1-zxid-9-znodes-10.zip");
+        return Backup.restore(new ByteArrayInputStream(zip), restored, restored);
+    }
+
+    private static Disk withoutLinks(Disk disk) {
+        return new DelegatingDisk(disk) {
+            @Override
+            public boolean link(String existing, String name) {
+                return false;
+            }
+        };
     }
 
     @ParameterizedTest
@@ -57,7 +84,7 @@ class ReplacedDataTest {
                 disk.failAfter(step);
                 try {
                     remove(removal, disk, home);
-                    done = true;
+                    done = disk.list().stream().noneMatch(name -> name.startsWith("replacing-"));
                 } catch (IOException e) {
                     done = false;
                 }
@@ -66,22 +93,87 @@ class ReplacedDataTest {
                 Histories.recover(disk);
                 remove(removal, disk, home);
 
-                SimulatedDisk restored = new SimulatedDisk();
-                byte[] zip = Histories.bytes(home, "replaced-1-zxid-9-znodes-10.zip");
-                assertThat(Backup.restore(new ByteArrayInputStream(zip), restored, restored))
-                        .as("step %d, seed %d", step, seed)
-                        .isEqualTo(new Backup.Summary(5, 9, 4));
+                assertThat(firstCopy(home)).as("step %d, seed %d", step, seed).isEqualTo(WHOLE);
+                assertThat(disk.list()).noneMatch(name -> name.matches("(replacing|damaged)-.*"));
             }
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void withoutRoomForTheCopyNothingIsRemoved(Removal removal) throws IOException {
+    void theRemovalDoesNotWaitForTheCopy(Removal removal) throws IOException {
+        SimulatedDisk disk = history();
+        SimulatedDisk home = new SimulatedDisk("home");
+        ReplacedData replaced = removeWithoutCopy(removal, disk, home);
+        assertThat(home.operations()).isZero();
+        assertThat(ReplacedData.isUnfinished(disk)).isTrue();
+
+        // The new history uses the same zxids, and then a snapshot replaces it.
+        long last =
+                removal == Removal.TRUNCATE
+                        ? 2
+                        : removal == Removal.TRUNCATE_AFTER_SNAPSHOT ? 7 : 0;
+        Histories.write(disk, SMALL, last + 1, last + 9);
+        files(disk).install(Histories.state(20, 1, 1), true, _ -> {});
+        replaced.finishLater();
+        assertThat(firstCopy(home)).isEqualTo(WHOLE);
+        assertThat(ReplacedData.isUnfinished(disk)).isFalse();
+    }
+
+    @Test
+    void aSecondTruncationFinishesTheFirstCopyBeforeItShortensTheSameLog() throws IOException {
+        SimulatedDisk disk = history();
+        ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, disk);
+        files(disk).truncate(6, shortened -> replaced.save("Again", shortened));
+        replaced.finishLater();
+        assertThat(firstCopy(disk)).isEqualTo(WHOLE);
+        assertThat(disk.list()).anyMatch(name -> name.startsWith("replaced-2-zxid-7-"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutRoomForTheCopyTheLinksStayUntilThereIsRoom(Removal removal) throws IOException {
         SimulatedDisk disk = history();
         SimulatedDisk home = new SimulatedDisk("home");
         home.setCapacity(100);
-        assertThatThrownBy(() -> remove(removal, disk, home))
+        ReplacedData replaced = removeWithoutCopy(removal, disk, home);
+        replaced.finishLater();
+        assertThat(warnings.getLast()).contains("cannot finish a saved copy: No space");
+        assertThatThrownBy(() -> replaced.save("Again", Optional.empty()))
+                .hasMessageContaining("cannot save its data first: No space");
+
+        home.heal();
+        replaced.finishLater();
+        assertThat(firstCopy(home)).isEqualTo(WHOLE);
+    }
+
+    @Test
+    void aCopyThatLacksAFileIsNotWrittenAndItsOtherFilesStay() throws IOException {
+        SimulatedDisk disk = history();
+        ReplacedData replaced = removeWithoutCopy(Removal.INSTALL, disk, disk);
+        disk.delete("replacing-1.log.6");
+        replaced.finishLater();
+        assertThat(warnings.getLast()).contains("replacing-1.log.6 is missing", "damaged-1.*");
+        assertThat(ReplacedData.copies(disk)).isEmpty();
+        assertThat(DamagedData.files(disk, disk)).contains("damaged-1.snapshot.5");
+        assertThat(ReplacedData.isUnfinished(disk)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutHardLinksTheCopyIsWrittenFirst(Removal removal) throws IOException {
+        SimulatedDisk home = new SimulatedDisk("home");
+        var _ = removeWithoutCopy(removal, withoutLinks(history()), home);
+        assertThat(firstCopy(home)).isEqualTo(WHOLE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutHardLinksAndWithoutRoomNothingIsRemoved(Removal removal) throws IOException {
+        SimulatedDisk disk = history();
+        SimulatedDisk home = new SimulatedDisk("home");
+        home.setCapacity(100);
+        assertThatThrownBy(() -> remove(removal, withoutLinks(disk), home))
                 .hasMessageContaining("cannot save its data first: No space");
         assertThat(disk.list()).isEqualTo(history().list());
         assertThat(home.list()).isEmpty();

@@ -22,7 +22,7 @@ final class UnfinishedCopyTest {
         file(snapshots, "received.100000003");
         file(snapshots, "acceptedEpoch");
         file(logs, "log.100000003");
-        UnfinishedCopy.discard(snapshots, logs, () -> {});
+        UnfinishedCopy.discard(snapshots, logs, _ -> {});
         assertThat(snapshots.list()).containsExactly("acceptedEpoch");
         assertThat(logs.list()).isEmpty();
     }
@@ -33,7 +33,7 @@ final class UnfinishedCopyTest {
         UnfinishedCopy.begin(disk);
         file(disk, "snapshot.100000002");
         UnfinishedCopy.finish(disk);
-        UnfinishedCopy.discard(disk, disk, () -> {});
+        UnfinishedCopy.discard(disk, disk, _ -> {});
         assertThat(disk.list()).containsExactly("snapshot.100000002");
     }
 
@@ -43,10 +43,10 @@ final class UnfinishedCopyTest {
         Snapshots files = new Snapshots(disk, disk, Snapshots.Compression.NONE);
         files.expectCopy();
         assertThat(disk.list()).isEmpty();
-        files.install(Histories.state(5, 3, 10), true, () -> {});
+        files.install(Histories.state(5, 3, 10), true, _ -> {});
         assertThat(disk.list()).containsExactly("copying", "snapshot.5");
         files.admit(Histories.state(0, 0, 0));
-        files.install(Histories.state(6, 3, 10), true, () -> {});
+        files.install(Histories.state(6, 3, 10), true, _ -> {});
         assertThat(disk.list()).containsExactly("snapshot.6");
     }
 }

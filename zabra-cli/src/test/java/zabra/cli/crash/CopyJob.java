@@ -81,7 +81,7 @@ final class CopyJob implements Job {
                 new DurableSteps(
                         new TxnLog(logs, new TxnLogOptions(0, 0, true)),
                         files,
-                        new ReplacedData(snapshots, logs, home, _ -> {}),
+                        new ReplacedData(snapshots, logs, home, _ -> {}, Runnable::run),
                         epochs,
                         new MembershipFiles(snapshots),
                         new Recovery(snapshots, logs, RecoveryOptions.DEFAULT),

@@ -106,7 +106,7 @@ public final class DurableSteps {
     private StepResult truncate(long zxid, boolean reload, boolean savesCopy) throws IOException {
         log.rest();
         String why = "The leader does not have the transactions after " + Zxid.toString(zxid);
-        BeforeRemoval before = savesCopy ? () -> replaced.save(why) : () -> {};
+        BeforeRemoval before = savesCopy ? shortened -> replaced.save(why, shortened) : _ -> {};
         boolean done =
                 reload
                         ? snapshots.truncate(zxid, before)
@@ -115,7 +115,11 @@ public final class DurableSteps {
             return StepResult.REFUSED;
         }
         log.continueAfter(zxid);
-        return reload ? new StepResult(true, reload(zxid)) : StepResult.DONE;
+        StepResult result = reload ? new StepResult(true, reload(zxid)) : StepResult.DONE;
+        if (savesCopy) {
+            replaced.finishLater();
+        }
+        return result;
     }
 
     private DataTree reload(long zxid) throws IOException {
@@ -147,7 +151,14 @@ public final class DurableSteps {
         }
         log.rest();
         String why = "A snapshot of " + Zxid.toString(zxid) + " replaces the data";
-        snapshots.install(tree, image, exact, containsOld ? () -> {} : () -> replaced.save(why));
+        snapshots.install(
+                tree,
+                image,
+                exact,
+                containsOld ? _ -> {} : shortened -> replaced.save(why, shortened));
         log.continueAfter(zxid);
+        if (!containsOld) {
+            replaced.finishLater();
+        }
     }
 }

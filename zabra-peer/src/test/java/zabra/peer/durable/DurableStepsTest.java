@@ -70,7 +70,7 @@ class DurableStepsTest {
                     new DurableSteps(
                             log,
                             snapshots,
-                            new ReplacedData(disk, disk, home, _ -> {}),
+                            new ReplacedData(disk, disk, home, _ -> {}, Runnable::run),
                             epochs,
                             new MembershipFiles(disk),
                             recovery,

@@ -62,7 +62,7 @@ final class RecoveredStateTest {
         DataTree blurred = new DataTree(TreeOptions.DEFAULT);
         ahead.image().accept(blurred.load(3));
         new Snapshots(disk, disk, Snapshots.Compression.NONE)
-                .install(blurred.image(), exact, () -> {});
+                .install(blurred.image(), exact, _ -> {});
         for (int zxid = 1; zxid <= 7; zxid++) {
             LoggedTxn txn = apply(truth, zxid);
             if (zxid > 3) {

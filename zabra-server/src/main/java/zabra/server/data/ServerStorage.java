@@ -111,7 +111,6 @@ public final class ServerStorage {
         boolean digests = config.tree().tree().digest();
         Path data = config.dirs().data();
         Disk home = Files.isWritable(data) ? disk(data) : snapshotDisk;
-        ReplacedData replaced = new ReplacedData(snapshotDisk, logDisk, home, LOG::warn);
 
         Recovery recovery =
                 new Recovery(
@@ -120,7 +119,16 @@ public final class ServerStorage {
                         disk(config.dirs().log()),
                         ExclusionFile.restrict(config.storage().recovery(), snapshotDisk));
         files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
+        snapshots =
+                new SnapshotThread(
+                        files,
+                        config.purge().retain(),
+                        config.purge().interval().toMillis(),
+                        stats,
+                        fatal);
+        ReplacedData replaced = new ReplacedData(snapshotDisk, logDisk, home, LOG::warn, snapshots);
         recovered = recoverOrAwaitRepair(recovery, replaced, events);
+        replaced.finishLater();
         durable.set(recovered.lastZxid());
         countSetAside();
         TxnLog log =
@@ -143,13 +151,6 @@ public final class ServerStorage {
                         config.storage().fsyncWarningMillis(),
                         stats,
                         fatal);
-        snapshots =
-                new SnapshotThread(
-                        files,
-                        config.purge().retain(),
-                        config.purge().interval().toMillis(),
-                        stats,
-                        fatal);
         scrubber = new Scrubber(config.storage().scrub(), this, files, snapshotDisk, logDisk);
         trial = new TrialStart(snapshotDisk, logDisk, config.storage().recovery());
     }
@@ -160,7 +161,10 @@ public final class ServerStorage {
             UnfinishedCopy.discard(
                     snapshotDisk,
                     logDisk,
-                    () -> replaced.save("The file \"copying\" marks the data as incomplete"));
+                    shortened ->
+                            replaced.save(
+                                    "The file \"copying\" marks the data as incomplete",
+                                    shortened));
             RecoveredState state = new RecoveredState(tree, config.tree().tree().digest());
             Recovery.Recovered found = recover(recovery, state);
             long mismatches = state.finish();

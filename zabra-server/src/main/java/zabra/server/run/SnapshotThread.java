@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,12 +20,13 @@ import zabra.storage.PageCache;
 import zabra.storage.Snapshots;
 
 /**
- * Writes snapshots in the background, one at a time, and purges old files on its schedule.
+ * Writes snapshots in the background, one at a time, and purges old files on its schedule. It also
+ * writes saved copies.
  *
  * <p>A disk error in either does not end the server: the transaction log has everything that a
  * snapshot would hold, so both are tried again when they are due the next time.
  */
-public final class SnapshotThread implements SnapshotPort {
+public final class SnapshotThread implements SnapshotPort, Executor {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
 
     /** Native calls are linked after this idle time, so they do not delay the start. */
@@ -47,6 +49,7 @@ public final class SnapshotThread implements SnapshotPort {
     private final DiskStats stats;
     private final Fatal fatal;
     private final BlockingQueue<Job> queue = new LinkedBlockingQueue<>();
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Thread thread;
 
     /** Whether the thread's priority was lowered. */
@@ -98,6 +101,13 @@ public final class SnapshotThread implements SnapshotPort {
         stopping = true;
         queue.add(LOOK_UP);
         thread.join();
+    }
+
+    /** Runs other slow work on the files. A stop waits for that work. */
+    @Override
+    public void execute(Runnable task) {
+        tasks.add(task);
+        queue.add(LOOK_UP);
     }
 
     @Override
@@ -162,6 +172,9 @@ public final class SnapshotThread implements SnapshotPort {
                     write(job);
                     held.remove(job.image);
                     waiting.decrementAndGet();
+                }
+                for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+                    task.run();
                 }
                 if (!purge.equals(planned)) {
                     planned = purge;

@@ -86,6 +86,13 @@ final class Fuse {
         }
 
         @Override
+        public boolean link(String existing, String name) throws IOException {
+            boolean[] linked = new boolean[1];
+            change("link " + existing, () -> linked[0] = super.link(existing, name));
+            return linked[0];
+        }
+
+        @Override
         public void delete(String name) throws IOException {
             change("delete " + name, () -> super.delete(name));
         }

@@ -1,6 +1,5 @@
 package zabra.simulator.machine;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
+import zabra.storage.DiskFileStreams;
 import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
 import zabra.storage.ReplacedData;
@@ -120,13 +120,20 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
         }
     }
 
-    /** The digests of the data and of each saved copy. */
+    /** The digests of the data and of each saved copy, also of one that the next start finishes. */
     List<Long> digests() throws IOException {
         List<Long> digests = new ArrayList<>(List.of(digest()));
-        for (ReplacedData.Copy copy : ReplacedData.copies(data)) {
-            SimulatedDisk restored = new SimulatedDisk(copy.name());
-            Backup.restore(new ByteArrayInputStream(bytes(copy.name())), restored, restored);
-            digests.add(digest(restored, restored));
+        try (TrialDisk home = new TrialDisk(data);
+                TrialDisk logs = new TrialDisk(log)) {
+            new ReplacedData(home, data == log ? home : logs, home, _ -> {}, Runnable::run)
+                    .finishLater();
+            for (ReplacedData.Copy copy : ReplacedData.copies(home)) {
+                SimulatedDisk restored = new SimulatedDisk(copy.name());
+                try (DiskFile zip = home.openForRead(copy.name())) {
+                    Backup.restore(DiskFileStreams.input(zip), restored, restored);
+                }
+                digests.add(digest(restored, restored));
+            }
         }
         return digests;
     }

@@ -132,12 +132,13 @@ final class ServerProcess {
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
         TxnLog log =
                 new TxnLog(logs, options.log().files(), snapshots.logListener(machine.recovery()));
-        ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace);
+        SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
+        ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace, saving);
+        replaced.finishLater();
         DurableSteps steps =
                 new DurableSteps(
                         log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
         Journal journal = journal(log, steps, fuse);
-        SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
         SimulatedConnections connections = connections(snapshots, network);
         Ensemble ensemble =
                 alone
@@ -172,7 +173,7 @@ final class ServerProcess {
     private Found recoverOrAwaitRepair(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
             throws IOException {
         try {
-            UnfinishedCopy.discard(data, logs, () -> {});
+            UnfinishedCopy.discard(data, logs, _ -> {});
             return recover(recovery, snapshots, epochs);
         } catch (StorageException e) {
             if (!machine.corruption().awaitsRepairOf(e)) {

@@ -1,6 +1,7 @@
 package zabra.simulator.machine;
 
 import java.io.IOException;
+import java.util.concurrent.Executor;
 import zabra.peer.port.SnapshotPort;
 import zabra.protocol.snapshot.ImageReleasedException;
 import zabra.protocol.snapshot.StateImage;
@@ -13,7 +14,7 @@ import zabra.storage.Snapshots;
  *
  * <p>As in the server, a failure only ends this snapshot, because the log has everything.
  */
-final class SimulatedSnapshots implements SnapshotPort {
+final class SimulatedSnapshots implements SnapshotPort, Executor {
     private static final int RETAIN = 3;
     private static final long READ_MICROS_MAX = 2_000_000;
 
@@ -77,6 +78,12 @@ final class SimulatedSnapshots implements SnapshotPort {
                     reading = false;
                     onDisk(() -> write(image, generation));
                 });
+    }
+
+    /** Writes a saved copy. */
+    @Override
+    public void execute(Runnable task) {
+        thread.after(dice.between(100L, READ_MICROS_MAX), task);
     }
 
     private void onDisk(Runnable step) {

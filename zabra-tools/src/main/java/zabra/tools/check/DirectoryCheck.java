@@ -286,7 +286,7 @@ final class DirectoryCheck {
                 snapshots.freeze();
                 logs.freeze();
             }
-            UnfinishedCopy.discard(snapshots, logs, () -> {});
+            UnfinishedCopy.discard(snapshots, logs, _ -> {});
             Trial trial = new Trial(config.map(known -> known.tree().tree()).orElse(EVERYTHING));
             RecoveryOptions options =
                     config.map(known -> known.storage().recovery()).orElse(RecoveryOptions.DEFAULT);

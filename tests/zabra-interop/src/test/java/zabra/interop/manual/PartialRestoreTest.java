@@ -25,6 +25,7 @@ final class PartialRestoreTest extends ServersToRestore {
         assertServe(List.of("a"), 1, 2, 3);
 
         Await.until("it says so", TIMEOUT, () -> logged(JOINED) == 1);
+        Await.until("it has saved a copy", TIMEOUT, () -> logged("replaced-1-") == 1);
         shell.type(home, "ls 3/data/replaced-1-*.zip");
     }
 
