@@ -31,6 +31,11 @@ public final class Election {
         /** Some voter is silent: try to reach the unreachable ones again. */
         void dialVoters();
 
+        /** Whether all voters are known to answer a query. */
+        default boolean answerQueries() {
+            return false;
+        }
+
         /** This server has no data, and neither has any other voter; none ever had a leader. */
         void nobodyHasAnything();
 
@@ -406,7 +411,9 @@ public final class Election {
                 return;
             }
             resending.slowDown(roster.votes() && !mute);
-            broadcast(nowMillis);
+            resending.sent(nowMillis);
+            // A query must get an answer, so it shows soon that a connection is dead.
+            forOtherVoters(voter -> tell(voter, effects.answerQueries()));
         }
     }
 
@@ -500,9 +507,14 @@ public final class Election {
     }
 
     private void tell(long to) {
+        tell(to, false);
+    }
+
+    private void tell(long to, boolean asQuery) {
         // Every server answers a vote of an earlier round at once, also ZooKeeper.
         boolean needsAnswer = isElecting() && empty.needsSecondVote(to);
-        effects.send(to, notification(needsAnswer ? 0 : vote.round()));
+        Notification own = notification(needsAnswer ? 0 : vote.round());
+        effects.send(to, asQuery ? own.asQuery() : own);
     }
 
     private Notification notification(long inRound) {

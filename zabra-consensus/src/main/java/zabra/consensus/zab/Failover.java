@@ -1,5 +1,7 @@
 package zabra.consensus.zab;
 
+import zabra.consensus.zab.handover.DiskLag;
+
 /**
  * What a member remembers about the fast failover from one leader to the next: whether it is on,
  * the lease, and how long a leader may be silent.
@@ -62,6 +64,14 @@ final class Failover {
      */
     long startTimeoutMillis() {
         return timeoutMillis() << startTimeouts;
+    }
+
+    /**
+     * A disk or a transfer that stands still for so long hangs. It doubles like {@link
+     * #startTimeoutMillis}.
+     */
+    long hangingMillis() {
+        return (DiskLag.HANGING_TIMEOUTS * configuredMillis()) << startTimeouts;
     }
 
     void startTimedOut() {

@@ -111,7 +111,7 @@ final class JoiningLeader implements Phase {
 
     private void heard() {
         hearing.heard();
-        watch.heard();
+        watch.heardOnLink();
     }
 
     private void fail(String why) {
@@ -154,7 +154,18 @@ final class JoiningLeader implements Phase {
         if (from == leader && vote.state() == PeerState.LEADING) {
             watch.heard();
         }
+        if (from != leader
+                && !observes
+                && !prospective
+                && watch.isNeededElsewhere(from, vote, stage)) {
+            watch.giveUp(leader);
+            fail(" is silent in state " + stage + ", and other voters have lost it, too");
+            return;
+        }
         boolean unanswered = stage == LearningStage.DIALING || stage == LearningStage.INTRODUCED;
+        if (from == leader && !unanswered && vote.state() == PeerState.LOOKING) {
+            watch.doubt();
+        }
         if (from != leader || !unanswered) {
             return;
         }
@@ -564,6 +575,9 @@ final class JoiningLeader implements Phase {
     public void time() {
         if (member.isOver(hearing.deadline(stage, dialing))) {
             fail(" was silent for too long, in state " + stage);
+        } else if (member.isOver(watch.doubtEnd())) {
+            member.failover().startTimedOut();
+            fail(" has looked for a leader, and is silent in state " + stage);
         } else if (nextQuery() <= member.now() && !watch.query(leader)) {
             fail(" does not answer, in state " + stage);
         } else if (stage == LearningStage.DIALING && dialing.nextAt() <= member.now()) {
@@ -578,7 +592,7 @@ final class JoiningLeader implements Phase {
     @Override
     public long nextMillis() {
         long next = Math.min(hearing.deadline(stage, dialing), hearing.signOfLifeAt(stage, ranges));
-        next = Math.min(next, nextQuery());
+        next = Math.min(next, Math.min(nextQuery(), watch.doubtEnd()));
         return stage == LearningStage.DIALING ? Math.min(next, dialing.nextAt()) : next;
     }
 

@@ -1,11 +1,7 @@
 package zabra.consensus.zab;
 
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -33,11 +29,11 @@ final class LeaderWatch {
 
     private final PingReplies replies = new PingReplies();
 
-    /** When each voter last said that it has lost this leader. */
-    private final Map<Long, Long> reports = new TreeMap<>();
+    private final LossReports reports;
 
     private boolean expectsLeases;
     private long nextQuery = Long.MIN_VALUE;
+    private long stuckUntil = Long.MIN_VALUE;
 
     // In running time, so that this server's own pauses do not count.
     private final long startedAt;
@@ -52,6 +48,7 @@ final class LeaderWatch {
         this.epoch = epoch;
         failover = member.failover();
         pace = member.pace();
+        reports = new LossReports(member);
         startedAt = pace.running();
     }
 
@@ -133,13 +130,21 @@ final class LeaderWatch {
     }
 
     void voted(long from, Notification vote) {
+        if (from == leader
+                && vote.query()
+                && vote.state() == PeerState.LEADING
+                && vote.peerEpoch() == epoch) {
+            // The disk of the leader hangs, and the leader can commit nothing.
+            stuckUntil = member.now() + reportMillis();
+            return;
+        }
         boolean lost =
                 vote.query()
                         || vote.state() == PeerState.LOOKING
                         || vote.leader() != leader
                         || vote.peerEpoch() > epoch;
-        if (lost && member.roster().isVoter(from)) {
-            reports.put(from, member.now());
+        if (lost) {
+            reports.add(from);
         }
     }
 
@@ -148,7 +153,7 @@ final class LeaderWatch {
         if (!failover.isOn() || suspectedAt() > member.now()) {
             return;
         }
-        if (quorumAgrees()) {
+        if (reports.areQuorum(reportMillis())) {
             depose();
         } else if (nextQuery <= member.now()) {
             nextQuery = member.now() + failover.intervalMillis();
@@ -156,17 +161,21 @@ final class LeaderWatch {
         }
     }
 
-    private boolean quorumAgrees() {
-        long oldest = member.now() - (long) REPORT_HEARTBEATS * failover.intervalMillis();
-        reports.values().removeIf(at -> at < oldest);
-        Set<Long> agreeing = new TreeSet<>(reports.keySet());
-        if (member.roster().votes()) {
-            agreeing.add(member.options().sid());
-        }
-        return member.roster().quorums().containsQuorum(agreeing);
+    private long reportMillis() {
+        return (long) REPORT_HEARTBEATS * failover.intervalMillis();
+    }
+
+    private boolean isStuck() {
+        return member.now() < stuckUntil;
     }
 
     private void depose() {
+        if (isStuck()) {
+            member.effects().leaderSilent();
+            member.voting().election().markSilent(leader);
+            member.look("the disk of leader " + leader + " hangs, and a quorum can do without it");
+            return;
+        }
         long timeout = failover.timeoutMillis();
         boolean silent = pace.running() - heardAt >= timeout;
         long since = silent ? heardAt : confirmedAt;
@@ -182,6 +191,9 @@ final class LeaderWatch {
     }
 
     private long suspectedAt() {
+        if (isStuck()) {
+            return member.now();
+        }
         long timeout = failover.timeoutMillis();
         long aliveAt = Math.max(heardAt, busyAt);
         // Leases on the election connection do not excuse a link that carries nothing.

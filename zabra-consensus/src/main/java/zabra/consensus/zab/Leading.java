@@ -505,20 +505,21 @@ final class Leading implements Phase, Leader {
      * Whether the followers have been silent for a timeout, and an election would find a quorum.
      */
     private boolean needsWaitingVoters() {
-        if (waiting.isEmpty()) {
-            return false;
-        }
         Failover failover = member.failover();
         if (stage == LeadingStage.ESTABLISHED) {
             return failover.isOn()
-                    && broadcast.unansweredMillis() >= failover.timeoutMillis()
-                    && waiting.areNeeded();
+                    && (!waiting.isEmpty() || synchronizer.waitsForCommit())
+                    && (broadcast.unansweredMillis() >= failover.timeoutMillis()
+                            || waiting.hasDeadLink()
+                            || !learners.canCommit())
+                    && waiting.areNeeded(true);
         }
         // If voters have deserted, giveUp ends this phase, because it may also have to withdraw.
         return failover.isEnabled()
+                && !waiting.isEmpty()
                 && desertedAt() == NEVER
                 && waiting.waitedMillis() >= failover.startTimeoutMillis()
-                && waiting.areNeeded();
+                && waiting.areNeeded(false);
     }
 
     private void electWithWaitingVoters() {
@@ -540,8 +541,11 @@ final class Leading implements Phase, Leader {
 
     /** A server may have been elected although its disk hangs. */
     private long promiseEnd() {
-        return stage == LeadingStage.PROMISING && member.failover().isOn()
-                ? stageSince + DiskLag.HANGING_TIMEOUTS * member.failover().startTimeoutMillis()
+        boolean storing =
+                stage == LeadingStage.PROMISING
+                        || (stage == LeadingStage.SYNCHRONIZING && !started);
+        return storing && member.failover().isEnabled()
+                ? stageSince + member.failover().hangingMillis()
                 : NEVER;
     }
 
@@ -575,7 +579,9 @@ final class Leading implements Phase, Leader {
             if (nextPing() <= member.now()) {
                 broadcast.pingRegularly();
                 remindAbsentVoters();
-                stepDown.checkDisk(diskLag);
+                if (stepDown.checkDisk(diskLag)) {
+                    member.voting().election().query();
+                }
                 stepDown.checkPreference();
             }
         }

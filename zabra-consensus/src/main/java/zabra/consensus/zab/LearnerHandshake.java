@@ -76,7 +76,8 @@ final class LearnerHandshake {
         boolean bearable =
                 leading.stage() == LeadingStage.ESTABLISHED
                         ? leading.stageMillis()
-                                < member.ticks(member.options().timing().initLimit())
+                                        < member.ticks(member.options().timing().initLimit())
+                                && (!member.failover().isOn() || learners.canCommit())
                         : learners.hasQuorum(LearnerState.Stage.INTRODUCED, learner);
         if (bearable) {
             throw new Breach(

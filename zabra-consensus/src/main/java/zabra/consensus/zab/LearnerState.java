@@ -42,6 +42,7 @@ final class LearnerState implements Leader.Learner {
 
     private long sent;
     private long acked;
+    private long ackedAt;
     private long overdue;
     private long overdueSince;
 
@@ -239,6 +240,7 @@ final class LearnerState implements Leader.Learner {
 
     void acked(long zxid, long now) {
         acked = zxid;
+        ackedAt = now;
         if (zxid >= overdue && sent > zxid) {
             overdue = sent;
             overdueSince = now;
@@ -253,6 +255,11 @@ final class LearnerState implements Leader.Learner {
         return stage == Stage.SERVING && isFollower() && overdue > acked
                 ? overdueSince
                 : Long.MAX_VALUE;
+    }
+
+    /** Since when it has acknowledged nothing, although it should; else {@link Long#MAX_VALUE}. */
+    long stalledSince() {
+        return Math.max(overdueSince(), ackedAt);
     }
 
     void pinged(long round, long zxid, long now) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -77,10 +78,15 @@ final class Learners {
 
     /** The same without one learner. */
     boolean hasQuorum(LearnerState.Stage least, LearnerState without) {
+        return hasQuorum(learner -> learner != without && learner.isAtLeast(least));
+    }
+
+    /** Whether this server and the voters among these introduced learners are a quorum. */
+    private boolean hasQuorum(Predicate<LearnerState> counts) {
         Set<Long> sids = new TreeSet<>();
         sids.add(member.options().sid());
         for (LearnerState learner : byLink.values()) {
-            if (learner != without && learner.isAtLeast(least) && learner.isVoter()) {
+            if (counts.test(learner) && learner.isVoter()) {
                 sids.add(learner.sid());
             }
         }
@@ -231,6 +237,22 @@ final class Learners {
             }
         }
         return Census.Writes.SAFE;
+    }
+
+    /** Whether that learner has owed a step on its disk for so long that the disk must hang. */
+    boolean hangs(LearnerState learner) {
+        long since =
+                learner.stage() == LearnerState.Stage.INVITED
+                        ? learner.heardAt()
+                        : learner.stalledSince();
+        return learner.hasHeartbeats()
+                && since != NEVER
+                && member.isOver(since + member.failover().hangingMillis());
+    }
+
+    /** Whether the synchronized followers whose disks work are a quorum with this server. */
+    boolean canCommit() {
+        return hasQuorum(each -> each.isAtLeast(LearnerState.Stage.SYNCHRONIZED) && !hangs(each));
     }
 
     /**

@@ -48,6 +48,10 @@ final class Synchronizer {
         }
     }
 
+    boolean waitsForCommit() {
+        return waitsForCommit;
+    }
+
     /** More transactions are committed. */
     void committed(Learners learners) {
         if (waitsForCommit) {

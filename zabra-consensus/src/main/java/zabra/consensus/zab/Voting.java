@@ -249,6 +249,11 @@ final class Voting {
         }
 
         @Override
+        public boolean answerQueries() {
+            return member.failover().isOn();
+        }
+
+        @Override
         public void nobodyHasAnything() {
             nobodyHasAnything = true;
         }

@@ -1,5 +1,6 @@
 package zabra.consensus.zab;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -9,20 +10,23 @@ import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 
 /**
- * The voters that look for a leader while this server leads. A voter joins only a leader that a
- * quorum of other voters names. So if the followers are silent, the leader must begin an election,
- * in which the waiting voters count.
+ * The voters that are alive, and cannot work with this leader unless it begins an election:
+ *
+ * <ul>
+ *   <li>A voter that looks for a leader joins only one that a quorum of other voters names.
+ *   <li>A follower whose link is dead leaves only if a quorum has lost the leader.
+ *   <li>A voter with uncommitted transactions joins only after their commit.
+ * </ul>
  */
 final class WaitingVoters {
     private final PhaseContext member;
     private final Learners learners;
-    private final Set<Long> waiting = new TreeSet<>();
+
+    /** The running time since which each voter looks for a leader, or has a dead link. */
+    private final Map<Long, Long> waiting = new TreeMap<>();
 
     /** The running time at which each voter has last named this server as its leader. */
     private final Map<Long, Long> supportedAt = new TreeMap<>();
-
-    /** The running time at which the last voter began to wait. */
-    private long since;
 
     WaitingVoters(PhaseContext member, Learners learners) {
         this.member = member;
@@ -30,6 +34,12 @@ final class WaitingVoters {
     }
 
     void voted(long voter, Notification vote) {
+        if (vote.query() && isServing(voter)) {
+            // This follower suspects its leader.
+            supportedAt.remove(voter);
+            waiting.putIfAbsent(voter, member.pace().running());
+            return;
+        }
         if (supports(vote)) {
             supportedAt.put(voter, member.pace().running());
             waiting.remove(voter);
@@ -40,9 +50,14 @@ final class WaitingVoters {
                 || vote.zxid() == Election.NO_DATABASE
                 || member.voting().ignores(voter, vote)) {
             waiting.remove(voter);
-        } else if (waiting.add(voter)) {
-            since = member.pace().running();
+        } else {
+            waiting.putIfAbsent(voter, member.pace().running());
         }
+    }
+
+    private boolean isServing(long voter) {
+        LearnerState learner = learners.introducedAs(voter);
+        return learner != null && learner.isServing();
     }
 
     /** Whether the sender follows this server, or has cast the vote that has elected it. */
@@ -57,8 +72,9 @@ final class WaitingVoters {
     /** Forgets the voters that have joined this server, or are gone. */
     void review() {
         if (!waiting.isEmpty()) {
-            waiting.removeIf(
-                    voter -> isHeardOnLink(voter) || member.voting().election().isAbsent(voter));
+            waiting.keySet()
+                    .removeIf(voter ->
+                            isHeardOnLink(voter) || member.voting().election().isAbsent(voter));
         }
     }
 
@@ -68,17 +84,35 @@ final class WaitingVoters {
 
     /** For how long all waiting voters have waited. */
     long waitedMillis() {
-        return member.pace().running() - since;
+        return member.pace().running() - Collections.max(waiting.values());
     }
 
-    /** Whether the voters that answer this server are a quorum only with the waiting voters. */
-    boolean areNeeded() {
+    /** Whether a follower has answered only on the election connection for a timeout. */
+    boolean hasDeadLink() {
+        long before = member.pace().running() - timeoutMillis();
+        return !waiting.isEmpty()
+                && waiting.entrySet().stream()
+                        .anyMatch(each -> each.getValue() <= before && isServing(each.getKey()));
+    }
+
+    /**
+     * Whether the voters that answer this server are a quorum only with the waiting voters.
+     *
+     * @param established whether a learner that has promised the epoch waits for a commit
+     */
+    boolean areNeeded(boolean established) {
+        Set<Long> needed = new TreeSet<>(waiting.keySet());
+        if (established) {
+            learners.at(LearnerState.Stage.PROMISED).stream()
+                    .filter(LearnerState::isVoter)
+                    .forEach(learner -> needed.add(learner.sid()));
+        }
         Set<Long> voters = new TreeSet<>(member.roster().quorums().voters());
-        voters.removeIf(voter -> !answers(voter));
+        voters.removeIf(voter -> needed.contains(voter) || !answers(voter));
         if (learners.isQuorum(voters)) {
             return false;
         }
-        voters.addAll(waiting);
+        voters.addAll(needed);
         return learners.isQuorum(voters);
     }
 
@@ -87,7 +121,7 @@ final class WaitingVoters {
             return true;
         }
         LearnerState learner = learners.introducedAs(voter);
-        if (learner != null && !learner.isVoter()) {
+        if (learner != null && (!learner.isVoter() || learners.hangs(learner))) {
             return false;
         }
         // ZooKeeper answers no query, so its silence proves nothing.

@@ -62,6 +62,17 @@ final class WaitingVotersTest {
     }
 
     @Test
+    void aLeaderElectsWithAVoterThatWaitsForACommitWhichNeedsThatVoter() {
+        establish(true);
+        leader.zab.propose(Recorder.txn(2, 1));
+        leader.connect(2, 2, LearnerInfo.withRanges(2, 0).withHeartbeats(true))
+                .says(new AckEpoch(z(2, 1), AckEpoch.ALREADY_ACCEPTED));
+
+        assertThat(roleAfter(TIMEOUT - 1)).isEqualTo(Role.LEADING);
+        assertThat(roleAfter(1)).isEqualTo(Role.LOOKING);
+    }
+
+    @Test
     void aLeaderStaysForServersThatCannotElectIt() {
         establish(true);
         looks(2, Election.NO_DATABASE);

@@ -24,6 +24,12 @@ public interface EnsemblePort {
     void dialVoters();
 
     /**
+     * All members answer queries. So an election connection is dead if a query on it has no answer
+     * for this long; 0 if a member may answer none.
+     */
+    default void expectAnswersWithin(long millis) {}
+
+    /**
      * Makes one attempt to connect to that server's quorum port. {@code dialed} or {@code
      * dialFailed} follows.
      */

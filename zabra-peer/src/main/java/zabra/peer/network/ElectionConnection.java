@@ -2,6 +2,7 @@ package zabra.peer.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.LeaseMessage;
@@ -30,6 +31,9 @@ final class ElectionConnection {
         AWAITING_CALL
     }
 
+    /** A long syncLimit is meant for large transfers, and must not delay an election. */
+    private static final int ANSWER_MILLIS_MAX = 10_000;
+
     private final ElectionPort port;
     private final long sid;
 
@@ -53,6 +57,12 @@ final class ElectionConnection {
     private long askedAgainNanos;
 
     private boolean asking;
+
+    /** The time of the oldest query on the open connection without an answer. */
+    private OptionalLong queriedNanos = OptionalLong.empty();
+
+    /** The connections that were given up for a query since the server was last heard. */
+    private int failedQueries;
 
     /** Its last vote had the form of before ZooKeeper 3.5. */
     private boolean isOld;
@@ -94,7 +104,7 @@ final class ElectionConnection {
     }
 
     void send(Notification notification) {
-        if (open != null && isUnanswered(notification)) {
+        if (open != null && (isUnanswered(notification) || isQueryUnanswered(notification))) {
             port.log()
                     .info(
                             "No answer from server "
@@ -135,7 +145,9 @@ final class ElectionConnection {
      */
     private boolean isUnanswered(Notification next) {
         long now = port.loop().nanos();
-        long most = TimeUnit.MILLISECONDS.toNanos(port.options().silenceMillis());
+        long most =
+                TimeUnit.MILLISECONDS.toNanos(
+                        Math.min(port.options().silenceMillis(), ANSWER_MILLIS_MAX));
         boolean another =
                 !asking
                         || last == null
@@ -147,6 +159,28 @@ final class ElectionConnection {
             askedNanos = now;
         }
         return asking && !another && now - askedNanos >= most;
+    }
+
+    /** The same sooner, for a query. The server may be frozen, so each attempt gets more time. */
+    private boolean isQueryUnanswered(Notification next) {
+        long now = port.loop().nanos();
+        if (!next.query() || port.queryMillis() == 0) {
+            return false;
+        }
+        if (queriedNanos.isEmpty()) {
+            queriedNanos = OptionalLong.of(now);
+        }
+        long most = TimeUnit.MILLISECONDS.toNanos(port.queryMillis() << failedQueries);
+        if (now - queriedNanos.getAsLong() < most) {
+            return false;
+        }
+        failedQueries = Math.min(failedQueries + 1, Byte.SIZE);
+        return true;
+    }
+
+    private void heard() {
+        queriedNanos = OptionalLong.empty();
+        failedQueries = 0;
     }
 
     /** The host at the other end of the open connection; empty if there is none. */
@@ -185,6 +219,7 @@ final class ElectionConnection {
         expected = true;
         sending = false;
         asking = false;
+        queriedNanos = OptionalLong.empty();
         if (effort != Effort.DIALING) {
             cancelTimer();
             effort = Effort.NONE;
@@ -203,6 +238,7 @@ final class ElectionConnection {
     void received(Wire wire, Notification notification) {
         if (wire.equals(open) && !port.isStopped()) {
             asking = false;
+            heard();
             // Not before: a proxy accepts a connection also where no server is.
             redialMillis = port.options().redialMinMillis();
             noteVersion(notification);
@@ -212,6 +248,7 @@ final class ElectionConnection {
 
     void received(Wire wire, LeaseMessage message) {
         if (wire.equals(open) && !port.isStopped()) {
+            heard();
             port.leaseMessage(sid, message);
         }
     }

@@ -30,6 +30,7 @@ final class ElectionPort {
     private final Contacts contacts = new Contacts();
     private final TreeMap<Long, ElectionConnection> bySid = new TreeMap<>();
     private boolean stopped;
+    private volatile long queryMillis;
 
     ElectionPort(
             ServerConnections connections,
@@ -63,6 +64,15 @@ final class ElectionPort {
 
     void send(long to, LeaseMessage message) {
         known(to).ifPresent(connection -> connection.send(message));
+    }
+
+    /** See {@link zabra.peer.ensemble.EnsemblePort#expectAnswersWithin}. Any thread. */
+    void setQueryMillis(long millis) {
+        queryMillis = millis;
+    }
+
+    long queryMillis() {
+        return queryMillis;
     }
 
     private Optional<ElectionConnection> known(long other) {

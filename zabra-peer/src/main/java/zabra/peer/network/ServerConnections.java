@@ -201,6 +201,11 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     }
 
     @Override
+    public void expectAnswersWithin(long millis) {
+        electionPort.setQueryMillis(millis);
+    }
+
+    @Override
     public void dialLeader(long leader) {
         loop.execute(() -> quorumPort.dialLeader(leader));
     }

@@ -421,6 +421,8 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void leaseRenewed(long confirmedMillis) {
         failoverTimeoutMillis = zab.failoverTimeoutMillis();
+        port.expectAnswersWithin(
+                confirmedMillis == NO_LEASE_NEEDED ? 0 : 2 * failoverTimeoutMillis);
         parts.leaderSessions().beforeLeaseRenewal();
         lease.renew(confirmedMillis);
     }

@@ -79,7 +79,12 @@ public final class DiskLag {
     }
 
     public boolean isHanging() {
-        return timeoutMillis > 0 && lagMillis() >= HANGING_TIMEOUTS * timeoutMillis;
+        return isHanging(lagMillis());
+    }
+
+    /** Whether a disk hangs that lags for so long. */
+    boolean isHanging(long millis) {
+        return timeoutMillis > 0 && millis >= HANGING_TIMEOUTS * timeoutMillis;
     }
 
     public String describe() {

@@ -141,15 +141,19 @@ public final class StepDown {
      * the disk. Otherwise the followers commit without it, and a handover would only harm the
      * clients of this server, which cannot follow before its disk has caught up. A step that
      * disconnects clients waits for syncLimit.
+     *
+     * @return whether the disk hangs, and no commit can do without it. The leader then says so to
+     *     the voters, because they may be a quorum with a voter that cannot reach the leader
      */
-    public void checkDisk(DiskLag disk) {
+    public boolean checkDisk(DiskLag disk) {
         if (epoch == 0 || isUnderWay()) {
-            return;
+            return false;
         }
         long limit = leader.syncMillis();
         diskGivenUp = disk.lagMillis() > limit;
         Learner best = voters.best(Learner::isServing);
         long behindMillis = disk.behindFollowerMillis(best == null ? 0 : best.acked());
+        boolean hangs = leader.holdsClients() && disk.isHanging(behindMillis);
         boolean full = leader.isLogQueueFull();
         if (full
                 && (diskGivenUp || (leader.holdsClients() && disk.isLate()))
@@ -159,13 +163,21 @@ public final class StepDown {
         } else if (full && diskGivenUp && voters.areQuorumWithoutLeader(Learner::isServing)) {
             diskProblem = disk.describe();
             giveUpRole();
-        } else if (behindMillis > limit && keepsQuorumWaiting()) {
+        } else if ((behindMillis > limit || hangs) && keepsQuorumWaiting()) {
             diskProblem =
                     "the disk of this server is "
                             + behindMillis
                             + " ms behind that of a follower, and another voter waits to join";
             giveUpRole();
+        } else {
+            return hangs && !voters.areQuorumWithoutLeader(learner -> keepsUp(learner, disk));
         }
+        return false;
+    }
+
+    private boolean keepsUp(Learner learner, DiskLag disk) {
+        return learner.isServing()
+                && !disk.isHanging(server.now() - Math.min(server.now(), learner.owesSince()));
     }
 
     /**

@@ -527,7 +527,7 @@ final class StepDownTest {
         server.now = 70_000;
         server.durable = LAST - 1;
         stepDown.checkDisk(disk);
-        server.now += FakeServer.SYNC_MILLIS;
+        server.now += DiskLag.HANGING_TIMEOUTS * 500 - 1;
         stepDown.checkDisk(disk);
         assertThat(stepDown.hasStoppedProposing()).isFalse();
         server.now++;

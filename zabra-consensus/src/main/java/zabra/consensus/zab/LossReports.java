@@ -1,0 +1,34 @@
+package zabra.consensus.zab;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The voters that have told a learner that they have lost its leader. */
+final class LossReports {
+    private final PhaseContext member;
+
+    /** When each voter has last said so. */
+    private final Map<Long, Long> reports = new TreeMap<>();
+
+    LossReports(PhaseContext member) {
+        this.member = member;
+    }
+
+    void add(long from) {
+        if (member.roster().isVoter(from)) {
+            reports.put(from, member.now());
+        }
+    }
+
+    /** Whether this server and the voters with a report of this age at most are a quorum. */
+    boolean areQuorum(long ageMillis) {
+        reports.values().removeIf(at -> at < member.now() - ageMillis);
+        Set<Long> agreeing = new TreeSet<>(reports.keySet());
+        if (member.roster().votes()) {
+            agreeing.add(member.options().sid());
+        }
+        return member.roster().quorums().containsQuorum(agreeing);
+    }
+}
