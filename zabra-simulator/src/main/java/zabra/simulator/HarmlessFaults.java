@@ -9,6 +9,7 @@ import zabra.simulator.check.Violation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.World;
 
@@ -32,6 +33,7 @@ final class HarmlessFaults {
     private final Dice dice;
     private final Checks checks;
     private final List<Machine> machines;
+    private final MachineOptions options;
     private final int tickMillis;
     private final boolean leases;
     private final LongConsumer pass;
@@ -44,14 +46,15 @@ final class HarmlessFaults {
             World world,
             Checks checks,
             List<Machine> machines,
-            int tickMillis,
+            MachineOptions options,
             boolean leases,
             LongConsumer pass) {
         this.world = world;
         this.dice = world.dice().named("harmless");
         this.checks = checks;
         this.machines = machines;
-        this.tickMillis = tickMillis;
+        this.options = options;
+        this.tickMillis = options.tickMillis();
         this.leases = leases;
         this.pass = pass;
     }
@@ -69,9 +72,10 @@ final class HarmlessFaults {
 
     private void rest() {
         machines.forEach(Machine::calm);
-        // A link that a firewall has swallowed breaks only after syncLimit.
+        // Otherwise a link that a firewall has swallowed would break later, after syncLimit.
+        world.network().endSwallowed();
         pass.accept((long) MOVE_TICKS * tickMillis);
-        Pauses.awaitRest(world.time(), machines, pass);
+        Pauses.awaitRest(world.time(), machines, pass, options.limitsMillis());
     }
 
     /** Asks for any leader, while new connections between some pairs of servers fail. */

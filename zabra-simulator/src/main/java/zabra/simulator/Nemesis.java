@@ -25,6 +25,7 @@ final class Nemesis {
     private final long restMicrosMax;
 
     private final MachineFaults parts;
+    private final Reloads reloads;
     private boolean stopped;
 
     Nemesis(World world, Dice dice, List<Machine> machines, List<String> clients) {
@@ -37,10 +38,12 @@ final class Nemesis {
         this.clients = clients;
         this.restMicrosMax = this.dice.between(200_000L, 5_000_000L);
         this.parts = new MachineFaults(time, dice.named("parts"), machines);
+        this.reloads = new Reloads(time, dice.named("reloads"), machines);
     }
 
     void start() {
         parts.start();
+        reloads.start();
         time.after(dice.between(0L, 2 * restMicrosMax), this::strike);
         if (leaderDice.oneIn(3)) {
             machines.forEach(each ->
@@ -66,7 +69,9 @@ final class Nemesis {
                         ? leaderOr(machines.getFirst(), machines)
                         : portDice.pick(machines);
         Machine from = portDice.pick(machines.stream().filter(each -> each != to).toList());
-        if (portDice.oneIn(2)) {
+        if (portDice.oneIn(5)) {
+            network.callFromSecondAddress(from.name(), to.name());
+        } else if (portDice.oneIn(2)) {
             network.blockPort(from.name(), Ensembles.anyPort(to, portDice));
         } else {
             network.blockNewConnections(from.name(), Ensembles.anyPort(to, portDice));
@@ -96,6 +101,7 @@ final class Nemesis {
     void stop() {
         stopped = true;
         parts.stop();
+        reloads.stop();
         network.mendAll();
         machines.forEach(machine -> {
             machine.heal();

@@ -2,7 +2,7 @@ package zabra.simulator;
 
 import java.util.List;
 import java.util.function.LongConsumer;
-import zabra.consensus.zab.ZabOptions;
+import zabra.simulator.check.Check;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.PausesDisconnectNobody;
 import zabra.simulator.check.Violation;
@@ -17,7 +17,6 @@ import zabra.simulator.world.World;
  * still, has a busy replica, or has a hanging log, for less than {@code syncLimit}.
  */
 final class Pauses {
-    /** {@code syncLimit} is five ticks, and ZooKeeper's leader pings only twice in a tick. */
     private static final int TICKS_MAX = 4;
 
     private static final long SERVES_WITHIN_MILLIS = 60_000;
@@ -29,20 +28,21 @@ final class Pauses {
     private final Dice dice;
     private final Checks checks;
     private final List<Machine> machines;
-    private final int tickMillis;
+    private final MachineOptions options;
+    private Check rule;
 
-    Pauses(World world, Checks checks, List<Machine> machines, int tickMillis) {
+    Pauses(World world, Checks checks, List<Machine> machines, MachineOptions options) {
         this.time = world.time();
         this.dice = world.dice().named("pauses");
         this.checks = checks;
         this.machines = machines;
-        this.tickMillis = tickMillis;
+        this.options = options;
     }
 
-    /** Whether the seed has these faults only. A real epoch does not end within one pause. */
+    /** Whether the seed has these faults only. */
     static boolean areChosen(SimulationOptions options, MachineOptions machines) {
         return new Dice(options.seed()).named("only pauses").oneIn(6)
-                && machines.lastCounter() == ZabOptions.COUNTER_MAX
+                && machines.keepsClients()
                 && !(options.losesDisks() || options.damagesFiles() || options.runsRecipes());
     }
 
@@ -52,10 +52,13 @@ final class Pauses {
      * @param pass lets that many milliseconds pass
      */
     void run(long untilMillis, LongConsumer pass) {
-        long longest = dice.between(tickMillis, TICKS_MAX * tickMillis);
+        // ZooKeeper's leader pings only twice in a tick.
+        int ticks = Math.min(TICKS_MAX, options.tuning().timers().syncLimit() - 1);
+        long longest = dice.between(options.tickMillis(), ticks * options.tickMillis());
         machines.forEach(Machine::calm);
         recover(pass);
-        checks.add(new PausesDisconnectNobody(longest, checks.counts()));
+        rule = new PausesDisconnectNobody(longest, checks.counts());
+        checks.add(rule);
         while (time.nowMillis() < untilMillis) {
             long millis = dice.oneIn(2) ? longest : dice.between(1L, longest);
             Machine any = dice.pick(machines);
@@ -72,14 +75,20 @@ final class Pauses {
         }
     }
 
+    /** Other faults follow, which may disconnect clients. */
+    void end() {
+        checks.remove(rule);
+    }
+
     private void recover(LongConsumer pass) {
-        awaitRest(time, machines, pass);
+        awaitRest(time, machines, pass, options.limitsMillis());
         checks.undisturbed(time.nowMicros());
     }
 
     /** Runs until all servers have served for a while. */
-    static void awaitRest(VirtualTime time, List<Machine> machines, LongConsumer pass) {
-        long deadline = time.nowMillis() + SERVES_WITHIN_MILLIS;
+    static void awaitRest(
+            VirtualTime time, List<Machine> machines, LongConsumer pass, long limitsMillis) {
+        long deadline = time.nowMillis() + SERVES_WITHIN_MILLIS + limitsMillis;
         for (long since = time.nowMillis(); time.nowMillis() < since + REST_MILLIS_MIN; ) {
             pass.accept(100);
             if (!machines.stream().allMatch(Machine::isServing)) {

@@ -3,13 +3,12 @@ package zabra.simulator;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import zabra.consensus.quorum.Quorums;
 import zabra.peer.ensemble.MemberView;
 import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
+import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.world.Dice;
@@ -80,11 +79,10 @@ final class RecoveryTimes {
             throw late(START, soon);
         }
         Machine leader = machines.stream().filter(Machine::isLeading).findFirst().orElseThrow();
-        Quorums quorums = leader.member().zab().memberships().quorums();
         if (dice.oneIn(3)) {
-            partition(quorums);
+            partition();
         } else {
-            silence(leader, quorums);
+            silence(leader);
         }
     }
 
@@ -94,9 +92,9 @@ final class RecoveryTimes {
                         each.isUp() && each.member().zab().memberships().proposed().isPresent());
     }
 
-    private void silence(Machine leader, Quorums quorums) {
-        List<Machine> others = without(machines, leader);
-        if (!isQuorum(others, quorums)) {
+    private void silence(Machine leader) {
+        List<Machine> others = Ensembles.without(machines, leader);
+        if (!Machine.areQuorum(others)) {
             counts.excused(REPLACED);
             return;
         }
@@ -115,10 +113,10 @@ final class RecoveryTimes {
     }
 
     /** Cuts random directions of all links except those within one quorum. */
-    private void partition(Quorums quorums) {
-        List<Machine> quorum = someQuorum(quorums);
+    private void partition() {
+        List<Machine> quorum = Ensembles.someQuorum(machines, dice);
         for (Machine from : machines) {
-            for (Machine to : without(machines, from)) {
+            for (Machine to : Ensembles.without(machines, from)) {
                 if (!(quorum.contains(from) && quorum.contains(to)) && dice.oneIn(3)) {
                     world.network().cut(from.name(), to.name());
                 }
@@ -129,15 +127,6 @@ final class RecoveryTimes {
                 (long) PARTITION_TICKS * options.tickMillis(),
                 this::leaderStays);
         world.network().mendAll();
-    }
-
-    private List<Machine> someQuorum(Quorums quorums) {
-        List<Machine> quorum = machines;
-        for (int i = 0; i < machines.size(); i++) {
-            List<Machine> smaller = without(quorum, dice.pick(quorum));
-            quorum = isQuorum(smaller, quorums) ? smaller : quorum;
-        }
-        return quorum;
     }
 
     private boolean leaderStays() {
@@ -159,14 +148,6 @@ final class RecoveryTimes {
     private static boolean serveTogether(List<Machine> some) {
         return some.stream().allMatch(Machine::isServing)
                 && some.stream().map(each -> each.member().view().epoch()).distinct().count() == 1;
-    }
-
-    private static List<Machine> without(List<Machine> some, Machine one) {
-        return some.stream().filter(each -> each != one).toList();
-    }
-
-    private static boolean isQuorum(List<Machine> some, Quorums quorums) {
-        return quorums.containsQuorum(new TreeSet<>(some.stream().map(Machine::sid).toList()));
     }
 
     private void await(String rule, long millis, BooleanSupplier condition) {

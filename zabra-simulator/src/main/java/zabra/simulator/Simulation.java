@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.consensus.zab.ZabOptions;
 import zabra.simulator.application.Applications;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
@@ -46,6 +45,7 @@ public final class Simulation {
             List.of(List.of(), List.of("/tree"), List.of("/tree/a", "/members"), List.of("/"));
 
     private final SimulationOptions options;
+    private final MachineOptions machineOptions;
     private final boolean changes;
     private final VirtualTime time = new VirtualTime();
     private final Trace trace;
@@ -58,7 +58,7 @@ public final class Simulation {
     /** Null unless these are the only faults of the seed. */
     private final Pauses pauses;
 
-    /** Null if the members or the epochs change by themselves, and for a single server. */
+    /** Null for a single server, and if changes of the members or the settings harm clients. */
     private final HarmlessFaults harmless;
 
     /** Null unless the options ask for recipes. */
@@ -72,6 +72,9 @@ public final class Simulation {
     /** Null for a single server, and without the fast failover. */
     private final RecoveryTimes recoveryTimes;
 
+    /** Null in the same cases. */
+    private final LostQuorums lostQuorums;
+
     public Simulation(SimulationOptions options) {
         this.options = options;
         Dice dice = new Dice(options.seed());
@@ -79,7 +82,7 @@ public final class Simulation {
         Dice shape = dice.named("shape");
         World world = new World(time, trace, dice, network(dice.named("network"), shape));
         MachineOptions drawn = options.tampering().options(MachineOptions.draw(shape));
-        MachineOptions machineOptions = options.runsRecipes() ? drawn.withEphemerals() : drawn;
+        MachineOptions wanted = options.runsRecipes() ? drawn.withEphemerals() : drawn;
         int servers = options.servers() == 0 ? shape.pick(SIZES) : options.servers();
         Membership membership = servers == 1 ? null : Ensembles.draw(servers, shape);
         if (membership != null) {
@@ -102,7 +105,8 @@ public final class Simulation {
         List<String> addresses = names.stream().map(name -> name + ":client").toList();
         // In some seeds, this server behaves like an older release.
         int older = dice.named("older").between(1, 8 * servers);
-        boolean fast = servers > 1 && machineOptions.failoverMillis() > 0 && older > names.size();
+        boolean fast = servers > 1 && wanted.failoverMillis() > 0 && older > names.size();
+        machineOptions = fast ? wanted : wanted.withShortLimits();
         checks = checks(dice, membership, names, fast);
         for (int sid = 1; sid <= servers + spare; sid++) {
             Membership known =
@@ -114,10 +118,9 @@ public final class Simulation {
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
         slowReadsInSomeSeeds(dice.named("files"));
-        admitOnlyListedInSomeSeeds(dice.named("admit"));
         pauses =
                 Pauses.areChosen(options, machineOptions) && !changes
-                        ? new Pauses(world, checks, machines, machineOptions.tickMillis())
+                        ? new Pauses(world, checks, machines, machineOptions)
                         : null;
         harmless = harmless(world, machineOptions, fast);
         addClients(world, shape, addresses, candidates, machineOptions.tickMillis());
@@ -137,6 +140,10 @@ public final class Simulation {
                         ? new RecoveryTimes(
                                 world, checks.counts(), machines, machineOptions, this::runFor)
                         : null;
+        lostQuorums =
+                fast
+                        ? new LostQuorums(world, checks, machines, machineOptions, this::runFor)
+                        : null;
     }
 
     private Applications applications(World world, List<String> servers, MachineOptions drawn) {
@@ -145,9 +152,8 @@ public final class Simulation {
     }
 
     private HarmlessFaults harmless(World world, MachineOptions drawn, boolean leases) {
-        return machines.size() > 1 && !changes && drawn.lastCounter() == ZabOptions.COUNTER_MAX
-                ? new HarmlessFaults(
-                        world, checks, machines, drawn.tickMillis(), leases, this::runFor)
+        return machines.size() > 1 && !changes && drawn.keepsClients()
+                ? new HarmlessFaults(world, checks, machines, drawn, leases, this::runFor)
                 : null;
     }
 
@@ -177,13 +183,6 @@ public final class Simulation {
         if (dice.oneIn(3)) {
             long nanosPerByte = dice.between(100L, 10_000L);
             machines.forEach(machine -> machine.slowReads(nanosPerByte));
-        }
-    }
-
-    /** Spare servers follow before a request announces them, so their seeds admit any server. */
-    private void admitOnlyListedInSomeSeeds(Dice dice) {
-        if (!changes && dice.nextBoolean()) {
-            machines.forEach(Machine::admitOnlyListed);
         }
     }
 
@@ -219,6 +218,10 @@ public final class Simulation {
     private Network network(Dice dice, Dice shape) {
         long fastest = shape.between(20L, 500L);
         return new Network(time, dice, trace, fastest, fastest + shape.between(50L, 5_000L));
+    }
+
+    List<Machine> machines() {
+        return machines;
     }
 
     /** Whether the clients of this seed change the members. */
@@ -360,6 +363,9 @@ public final class Simulation {
 
     /** What was settled is what comes back from the disks. */
     private void restartAll() {
+        if (pauses != null) {
+            pauses.end();
+        }
         machines.forEach(Machine::calm);
         machines.forEach(Machine::crash);
         machines.forEach(Machine::start);
@@ -367,11 +373,14 @@ public final class Simulation {
             recoveryTimes.check();
         }
         settle("not after a last restart");
+        if (lostQuorums != null && !options.tampering().neverHeals()) {
+            lostQuorums.check();
+        }
     }
 
     private void settle(String failure) {
         checks.counts().checked(AGREE);
-        long deadline = time.nowMillis() + SETTLES_WITHIN_MILLIS;
+        long deadline = time.nowMillis() + SETTLES_WITHIN_MILLIS + machineOptions.limitsMillis();
         while (!isSettled()) {
             runFor(100);
             if (time.nowMillis() > deadline) {

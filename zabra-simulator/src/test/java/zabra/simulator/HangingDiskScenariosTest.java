@@ -51,7 +51,7 @@ final class HangingDiskScenariosTest {
         ensemble.run(50);
         ensemble.network().sockets().stream()
                 .filter(socket -> socket.remoteHost().equals(returning.name()))
-                .forEach(Socket::swallow);
+                .forEach(Socket::breakBeforeArrival);
         ensemble.network().mendAll();
         ensemble.start(returning);
         assertOthersTakeOver();

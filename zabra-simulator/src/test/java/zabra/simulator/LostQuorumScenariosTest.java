@@ -11,6 +11,7 @@ import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 
 /** Two of three voters fail, and a quorum returns. The times are simulated. */
@@ -22,6 +23,9 @@ final class LostQuorumScenariosTest {
 
     /** A simulated server takes up to this time to start. */
     private static final int START_MILLIS = 300;
+
+    /** Half of syncLimit. */
+    private static final int WITHIN_MILLIS = 5_000;
 
     @Parameter long seed;
 
@@ -156,6 +160,104 @@ final class LostQuorumScenariosTest {
         ensemble.run(START_MILLIS + 2 * ScriptedEnsemble.FAILOVER_MILLIS);
 
         assertThat(List.of(leader, second)).allMatch(Machine::isServing);
+    }
+
+    @Test
+    void theOnlyFollowerServesAgainWhenItsLinkIsDead() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(leader);
+        first.kill();
+        swallow(second, Ensembles.quorumPort(leader));
+
+        assertWritesBeforeSyncLimit(client);
+    }
+
+    @Test
+    void twoFollowersElectALeaderAlthoughTheirElectionConnectionIsDead() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(first);
+        swallow(second, first.name() + ":3888");
+        leader.kill();
+
+        assertWritesBeforeSyncLimit(client);
+    }
+
+    private void swallow(Machine from, String port) {
+        ensemble.network().blockPort(from.name(), port);
+        ensemble.network().mendAll();
+    }
+
+    @Test
+    void aLeaderWhoseDiskHangsGivesWayToAVoterThatCannotReachIt() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(first);
+        ensemble.cut(leader, second);
+        leader.hangDisk(FOR_EVER_MICROS);
+
+        assertWritesBeforeSyncLimit(client);
+    }
+
+    @Test
+    void aLeaderWhoseDiskHangsStaysWhileBothFollowersCommit() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(first);
+        leader.hangDisk(FOR_EVER_MICROS);
+
+        assertWritesBeforeSyncLimit(client);
+        ensemble.run(WITHIN_MILLIS);
+        assertThat(leader.isLeading()).isTrue();
+    }
+
+    @Test
+    void aLeaderWhoseFollowersDiskHangsServesWithAVoterThatCannotReachThatFollower() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(leader);
+        first.kill();
+        ensemble.cut(first, second);
+        second.hangDisk(FOR_EVER_MICROS);
+        ensemble.start(first);
+
+        assertWritesBeforeSyncLimit(client);
+    }
+
+    @Test
+    void aVoterThatJoinsAFrozenLeaderServesWithTheOtherFollower() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(second);
+        first.kill();
+        ensemble.delay(first, QuorumMessage.NewLeader.class);
+        ensemble.start(first);
+        ensemble.run(START_MILLIS + 1_000);
+        ensemble.delayNoOtherLinks();
+        leader.pause(FOR_EVER_MICROS);
+
+        assertWritesBeforeSyncLimit(client);
+    }
+
+    @Test
+    void aVoterLeavesTheLinkOfALeaderWhoseMachineHasRestartedDuringTheJoin() {
+        start(MemberOptions.DEFAULT);
+        ensemble.killAll();
+        ensemble.delay(first, QuorumMessage.NewLeader.class);
+        int before = ensemble.sent(QuorumMessage.NewLeader.class).size();
+        ensemble.start(first, leader);
+        ensemble.await(
+                "the history is sent",
+                () -> ensemble.sent(QuorumMessage.NewLeader.class).size() > before);
+        ensemble.run(100);
+        ensemble.delayNoOtherLinks();
+        swallow(first, Ensembles.quorumPort(leader));
+        leader.kill();
+        ensemble.start(leader);
+        ensemble.run(WITHIN_MILLIS);
+
+        assertThat(List.of(leader, first)).allMatch(Machine::isServing);
+    }
+
+    private void assertWritesBeforeSyncLimit(ScriptedClient client) {
+        Operation write = client.create("/a");
+        ensemble.run(WITHIN_MILLIS);
+        assertThat(write.isOk()).isTrue();
     }
 
     @Test

@@ -45,7 +45,7 @@ class PlantedEnsembleBugsTest {
                 new TamperedLinks() {
                     @Override
                     public MachineOptions options(MachineOptions drawn) {
-                        return drawn.withLeases();
+                        return super.options(drawn).withLeases();
                     }
 
                     @Override

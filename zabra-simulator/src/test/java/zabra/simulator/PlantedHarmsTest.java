@@ -9,12 +9,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes back the fixes for two harms to clients, which random seeds must find. */
+/** Takes back the fixes for harms to clients, which random seeds must find. */
 @Tag("soak")
 final class PlantedHarmsTest {
     private static final Path HANDOVER =
             Path.of("../zabra-consensus/src/main/java/zabra/consensus/zab/handover");
     private static final Path REPLICA = Path.of("../zabra-peer/src/main/java/zabra/peer/replica");
+    private static final Path NETWORK = REPLICA.resolveSibling("network");
     private static final int SEEDS = 500;
 
     @TempDir Path directory;
@@ -55,6 +56,30 @@ final class PlantedHarmsTest {
                                 "catchingUp.forEach(client -> ifConnected",
                                 "catchingUp.stream().limit(0).forEach(client -> ifConnected"),
                 HarmlessFaults.RETURNS);
+    }
+
+    @Test
+    void aProbeMeetsNoGate() throws Exception {
+        find(
+                new ChangedSource(NETWORK.resolve("PortProbe.java"))
+                        .replace("return sender.isEmpty() ||", "return true ||"),
+                LostQuorums.PROBES);
+    }
+
+    @Test
+    void timeWithoutALeaseCountsAgainstASession() throws Exception {
+        find(
+                new ChangedSource(REPLICA.resolve("LeaderSessions.java"))
+                        .replace("if (leads && lease.isLimited() &&", "if (false &&"),
+                LostQuorums.SESSIONS);
+    }
+
+    @Test
+    void aLeaderIgnoresTheVotersThatItNeeds() throws Exception {
+        find(
+                new ChangedSource(HANDOVER.resolveSibling("Leading.java"))
+                        .replace("else if (needsWaitingVoters())", "else if (false)"),
+                LostQuorums.WRITES);
     }
 
     private void find(ChangedSource defect, String rule) throws Exception {

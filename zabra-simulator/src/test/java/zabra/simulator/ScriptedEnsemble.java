@@ -16,6 +16,7 @@ import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.machine.Tuning;
 import zabra.simulator.search.SmallEnsemble;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
@@ -73,7 +74,8 @@ class ScriptedEnsemble extends TamperedLinks {
                         sessions,
                         EPOCH_LENGTH,
                         shortOfMemory ? MachineOptions.Memory.SHORT : MachineOptions.Memory.PLENTY,
-                        FAILOVER_MILLIS);
+                        FAILOVER_MILLIS,
+                        Tuning.USUAL);
         servers = new SmallEnsemble(new Dice(seed), options, this, null);
         machines().forEach(this::start);
     }

@@ -147,7 +147,8 @@ class SimulationTest {
                     drawn.clients(),
                     EPOCH_LENGTH,
                     drawn.memory(),
-                    drawn.failoverMillis());
+                    drawn.failoverMillis(),
+                    drawn.tuning());
         }
     }
 

@@ -13,6 +13,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.snapshot.StateImage;
+import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.Tampering;
 import zabra.tree.DataTree;
 
@@ -118,6 +119,12 @@ abstract class TamperedLinks implements Tampering {
         }
     }
 
+    /** With long limits, a message that is lost here would stop a link for longer than a run. */
+    @Override
+    public MachineOptions options(MachineOptions drawn) {
+        return drawn.withUsualTuning();
+    }
+
     @Override
     public EnsemblePort port(long sid, EnsemblePort port) {
         return new EnsemblePort() {
@@ -134,6 +141,11 @@ abstract class TamperedLinks implements Tampering {
             @Override
             public void dialVoters() {
                 port.dialVoters();
+            }
+
+            @Override
+            public void expectAnswersWithin(long millis) {
+                port.expectAnswersWithin(millis);
             }
 
             @Override

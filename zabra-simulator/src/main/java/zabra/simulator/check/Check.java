@@ -1,5 +1,6 @@
 package zabra.simulator.check;
 
+import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.tree.DataTree;
@@ -72,6 +73,9 @@ public interface Check {
 
     /** A client has lost a connection that it wanted to keep. */
     default void disconnected(Connection connection, String why) {}
+
+    /** A server has these options from now on. */
+    default void configured(ReplicaOptions options) {}
 
     /** A leader has no room for a write that a learner has forwarded, and refuses it. */
     default void forwardedRefused() {}

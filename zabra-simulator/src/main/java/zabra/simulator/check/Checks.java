@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 
 /** All checks of a simulation, and what they share: the history, and what each server holds. */
@@ -335,6 +337,19 @@ public final class Checks {
 
     public void treeFull() {
         all.forEach(Check::treeFull);
+    }
+
+    public void configured(ReplicaOptions options) {
+        all.forEach(check -> check.configured(options));
+    }
+
+    /** Whether the refusal of this write is a committed transaction. */
+    public boolean isRefusedInHistory(Operation write) {
+        LoggedTxn logged = history().txn(write.zxid());
+        return logged != null
+                && logged.sessionId() == write.session().id()
+                && logged.cxid() == write.xid()
+                && logged.txn().equals(new Txn.Failed(write.error()));
     }
 
     public void forwardedRefused() {

@@ -1,13 +1,31 @@
 package zabra.simulator.check;
 
+import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
 /** A server deletes by itself only containers, and TTL znodes whose time is over. */
-record OnlyUnusedZnodesAreReaped(Model model, RuleCounts counts) implements Check {
+final class OnlyUnusedZnodesAreReaped implements Check {
     private static final String RULE = "only used containers and expired TTL znodes are reaped";
+
+    private final Model model;
+    private final RuleCounts counts;
+
+    /** The shortest time for which some server has ever kept a container without any child. */
+    private long neverUsedMillis = Long.MAX_VALUE;
+
+    OnlyUnusedZnodesAreReaped(Model model, RuleCounts counts) {
+        this.model = model;
+        this.counts = counts;
+    }
+
+    @Override
+    public void configured(ReplicaOptions options) {
+        long millis = options.containers().maxNeverUsedMillis();
+        neverUsedMillis = millis > 0 ? Math.min(neverUsedMillis, millis) : neverUsedMillis;
+    }
 
     @Override
     public void delivered(long zxid, LoggedTxn txn) {
@@ -15,8 +33,12 @@ record OnlyUnusedZnodesAreReaped(Model model, RuleCounts counts) implements Chec
             counts.checked(RULE);
             Znode znode = model.at(delete.path(), zxid - 1);
             long ttl = znode.ttlMillis();
-            boolean isOver = ttl > 0 && txn.timeMillis() - znode.stat().mtime() > ttl;
-            if (!isOver && !(ttl == Znode.CONTAINER && znode.childCounter() > 0)) {
+            long ageMillis = txn.timeMillis() - znode.stat().mtime();
+            boolean isOver =
+                    ttl == Znode.CONTAINER
+                            ? znode.childCounter() > 0 || ageMillis > neverUsedMillis
+                            : ttl > 0 && ageMillis > ttl;
+            if (!isOver) {
                 throw new Violation(
                         RULE, delete.path() + " at " + Zxid.toString(zxid) + " was " + znode);
             }

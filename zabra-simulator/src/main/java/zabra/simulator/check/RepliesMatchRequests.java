@@ -2,6 +2,7 @@ package zabra.simulator.check;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import zabra.peer.replica.ReplicaOptions;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
@@ -34,6 +35,9 @@ final class RepliesMatchRequests implements Check {
 
     private boolean limitsEphemerals;
     private boolean limitsSessions;
+
+    /** Whether some server has ever refused requests that had waited too long. */
+    private boolean throttles;
 
     /**
      * Each allows one SystemError, as docs/internals/bounds.md says for writes that wait at the
@@ -91,6 +95,11 @@ final class RepliesMatchRequests implements Check {
         forwardedRefused++;
     }
 
+    @Override
+    public void configured(ReplicaOptions options) {
+        throttles |= options.throttledOpWaitMillis() > 0;
+    }
+
     private boolean usesRefusal() {
         boolean left = forwardedRefused > 0;
         forwardedRefused -= left ? 1 : 0;
@@ -111,6 +120,7 @@ final class RepliesMatchRequests implements Check {
                     request.isEphemeral() && !model.isGlobal(session.id(), operation.zxid());
             // SessionsLiveAsTold checks the time.
             case SESSIONEXPIRED -> operation.isWrite();
+            case THROTTLEDOP -> throttles;
             case SYSTEMERROR ->
                     limitsSessions
                             || (limitsWatches && (request.watch || request.op == OpCode.ADD_WATCH))

@@ -3,6 +3,8 @@ package zabra.simulator.client;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
@@ -115,6 +117,13 @@ public final class ScriptedClient {
         byte[] data = text.getBytes(StandardCharsets.UTF_8);
         return client.askAsSuperUser(
                 Requests.create(OpCode.CREATE, LimitText.PATH, data, Acl.OPEN, 0));
+    }
+
+    /** Empties the limits of tenants and the access rules, if there are any. */
+    public List<Operation> liftRestrictions() {
+        return Stream.of(LimitText.PATH, StoredAccess.PATH)
+                .map(path -> client.askAsSuperUser(Script.delete(path)))
+                .toList();
     }
 
     public Operation reconfigure(String members) {

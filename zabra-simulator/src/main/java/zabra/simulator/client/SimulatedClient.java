@@ -123,7 +123,7 @@ public final class SimulatedClient {
         return answered;
     }
 
-    /** Writes that were answered without an error. */
+    /** Writes that went through the leader and were answered, also with a refusal. */
     public long acknowledged() {
         return acknowledged;
     }
@@ -391,7 +391,7 @@ public final class SimulatedClient {
         @Override
         public void completed(Operation operation) {
             answered++;
-            if (operation.isWrite() && operation.isOk()) {
+            if (operation.isWrite() && (operation.isOk() || checks.isRefusedInHistory(operation))) {
                 acknowledged++;
             }
             if (operation.op() == OpCode.CLOSE_SESSION) {

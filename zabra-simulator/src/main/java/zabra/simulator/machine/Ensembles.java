@@ -46,6 +46,20 @@ public final class Ensembles {
                 : quorumPort(server);
     }
 
+    public static List<Machine> without(List<Machine> some, Machine one) {
+        return some.stream().filter(each -> each != one).toList();
+    }
+
+    /** Some of these running servers that are a quorum; mostly no more than needed. */
+    public static List<Machine> someQuorum(List<Machine> machines, Dice dice) {
+        List<Machine> quorum = machines;
+        for (int i = 0; i < machines.size(); i++) {
+            List<Machine> smaller = without(quorum, dice.pick(quorum));
+            quorum = Machine.areQuorum(smaller) ? smaller : quorum;
+        }
+        return quorum;
+    }
+
     /** A server that may be added to an ensemble. */
     public static Member candidate(long sid) {
         return Member.parse(sid, address(sid) + ":participant;s" + sid + ":2181");

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.handover.LinkProbes;
 import zabra.peer.replica.ZabAdapter;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
@@ -71,7 +72,7 @@ public final class Machine {
     private RecoveryOptions recovery = new RecoveryOptions(false, true, true);
 
     private boolean mayBeginEmpty = true;
-    private boolean admitsOnlyListed;
+    private LiveSettings live;
 
     /** The disks that {@link #loseDisk} has taken; null for none. */
     private MachineFiles lostFiles;
@@ -95,6 +96,7 @@ public final class Machine {
         this.checks = checks;
         this.tampering = tampering;
         this.world = world;
+        live = options.tuning().live();
         Dice hardware = dice.named("hardware");
         logDrive = new Drive(time, hardware, options.syncMicrosMax());
         dataDrive = new Drive(time, hardware, options.syncMicrosMax());
@@ -266,13 +268,9 @@ public final class Machine {
         }
     }
 
-    /** Counts from the next start. */
+    /** Counts from the next start or reload. */
     public void setPreference(LeaderPreference next) {
         preference = next;
-    }
-
-    LeaderPreference preference() {
-        return preference;
     }
 
     /**
@@ -288,6 +286,15 @@ public final class Machine {
                             member().moveLeader(new MoveLeader(successor, false))
                                     .thenAccept(result::complete));
         }
+        return result;
+    }
+
+    /** The leader probes the links that have no result of this age. */
+    public CompletableFuture<List<LinkProbes.State>> probeLinks(long recentMillis) {
+        CompletableFuture<List<LinkProbes.State>> result = new CompletableFuture<>();
+        life.after(
+                0,
+                () -> member().probeLinks(recentMillis, recentMillis).thenAccept(result::complete));
         return result;
     }
 
@@ -338,13 +345,30 @@ public final class Machine {
         return mayBeginEmpty;
     }
 
-    /** Sets {@code member.admit=listed}. Counts from the next start. */
-    public void admitOnlyListed() {
-        admitsOnlyListed = true;
+    public LiveSettings live() {
+        return live;
     }
 
-    boolean admitsOnlyListed() {
-        return admitsOnlyListed;
+    /** A running server applies these settings, and the preference, at once. */
+    public void reload(LiveSettings next) {
+        live = next;
+        if (tree() != null) {
+            trace("reloads");
+            life.after(0, () -> server.reload(settings()));
+        }
+    }
+
+    /** What a server would get now, with the first members. */
+    public ServerSettings settings() {
+        return settings(place.membership());
+    }
+
+    /**
+     * @param current the membership that is in force; null for a single server
+     */
+    ServerSettings settings(Membership current) {
+        return options.settings(
+                current == null ? null : place.options(options, current, preference), live, checks);
     }
 
     private void awaitCopy() {
@@ -544,6 +568,10 @@ public final class Machine {
                 && !corruption.awaitsRepair()
                 && !logDrive.hangs()
                 && (dataDiskWorks || place.membership() == null);
+    }
+
+    public boolean hasHangingLog() {
+        return isUp() && logDrive.hangs();
     }
 
     /** Whether its threads stall or its disks are slow, so that its work has no bound in time. */

@@ -1,7 +1,6 @@
 package zabra.simulator.machine;
 
 import java.util.List;
-import java.util.Set;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
@@ -12,13 +11,13 @@ import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
-import zabra.peer.limits.RequestLimits;
-import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.quorum.LeaderPreference;
+import zabra.simulator.check.Checks;
 import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
 import zabra.tree.TreeOptions;
+import zabra.tree.prepare.PrepareOptions;
 
 /**
  * How the machines of one simulation are set up.
@@ -45,15 +44,11 @@ public record MachineOptions(
         MemberOptions clients,
         long lastCounter,
         Memory memory,
-        int failoverMillis) {
+        int failoverMillis,
+        Tuning tuning) {
 
     /** With TTL znodes. */
     public static final TreeOptions TREE = new TreeOptions(true, false, true);
-
-    /** Ticks for discovery and synchronization, each. */
-    private static final int INIT_LIMIT = 10;
-
-    private static final int SYNC_LIMIT = 5;
 
     /** The data of the znode that nearly fills a {@link Memory#TIGHT} budget. */
     public static final int LARGE_BYTES = 32 << 10;
@@ -87,18 +82,22 @@ public record MachineOptions(
          */
         ZabOptions options(
                 MachineOptions options, Membership current, LeaderPreference preference) {
-            ZabOptions zab =
-                    ZabOptions.of(sid, current, options.tickMillis, INIT_LIMIT, SYNC_LIMIT);
+            Tuning tuning = options.tuning;
             return new ZabOptions(
                     sid,
                     current,
-                    new ZabOptions.Reconfig(changes, 2, false),
-                    zab.withFailover(options.failoverMillis).timing(),
+                    new ZabOptions.Reconfig(changes, tuning.votersMin(), false),
+                    new ZabOptions.Timing(
+                            options.tickMillis,
+                            tuning.timers().initLimit(),
+                            tuning.timers().syncLimit(),
+                            tuning.timers().electionWaitMillis(),
+                            options.failoverMillis),
                     new ZabOptions.Sync(
                             options.window.txns,
                             options.window.bytes,
-                            zab.sync().windowHeapBytesMax(),
-                            false),
+                            tuning.transfers().windowHeapBytesMax(),
+                            tuning.transfers().alwaysSnapshot()),
                     options.lastCounter,
                     preference);
         }
@@ -147,27 +146,38 @@ public record MachineOptions(
                 new MemberOptions(dice.oneIn(4), !dice.oneIn(4), dice.oneIn(2)),
                 dice.oneIn(5) ? dice.between(20L, 2_000L) : ZabOptions.COUNTER_MAX,
                 dice.named("memory").oneIn(3) ? Memory.SHORT : Memory.PLENTY,
-                dice.named("failover").pick(List.of(0, 300, 500, 500, 1000)));
+                dice.named("failover").pick(List.of(0, 300, 500, 500, 1000)),
+                Tuning.draw(dice.named("tuning")));
     }
 
     /** Lets local sessions create ephemeral znodes, which locks need. */
     public MachineOptions withEphemerals() {
         MemberOptions upgrading =
                 new MemberOptions(clients.localSessions(), true, clients.readOnly());
-        return with(upgrading, failoverMillis);
+        return with(upgrading, failoverMillis, tuning);
     }
 
     /** For servers whose sessions all depend on leases: global ones, with the fast failover. */
     public MachineOptions withLeases() {
-        return with(MemberOptions.DEFAULT, failoverMillis > 0 ? failoverMillis : 500);
+        return with(MemberOptions.DEFAULT, failoverMillis > 0 ? failoverMillis : 500, tuning);
     }
 
     /** For a server that offers no heartbeats, like an older release. */
     public MachineOptions withoutFailover() {
-        return with(clients, 0);
+        return with(clients, 0, tuning);
     }
 
-    private MachineOptions with(MemberOptions sessions, int failover) {
+    /** For an ensemble that has ZooKeeper's timing. */
+    public MachineOptions withShortLimits() {
+        return with(clients, failoverMillis, tuning.withShortLimits());
+    }
+
+    /** For a test whose planted bug needs the usual settings. */
+    public MachineOptions withUsualTuning() {
+        return with(clients, failoverMillis, Tuning.USUAL);
+    }
+
+    private MachineOptions with(MemberOptions sessions, int failover, Tuning tuned) {
         return new MachineOptions(
                 tickMillis,
                 snapCount,
@@ -178,12 +188,21 @@ public record MachineOptions(
                 sessions,
                 lastCounter,
                 memory,
-                failover);
+                failover,
+                tuned);
     }
 
-    /** After which questions on an election connection had no answer for too long. */
-    int silenceMillis() {
-        return tickMillis * SYNC_LIMIT;
+    /**
+     * Whether a new leader can leave all clients connected. A real epoch does not end within
+     * seconds, and a server that gets a snapshot disconnects its clients.
+     */
+    public boolean keepsClients() {
+        return lastCounter == ZabOptions.COUNTER_MAX && !tuning.transfers().alwaysSnapshot();
+    }
+
+    /** After this time, a server that no quorum needs has given up each silent connection. */
+    public long limitsMillis() {
+        return (long) tickMillis * (tuning.timers().initLimit() + tuning.timers().syncLimit());
     }
 
     /**
@@ -191,8 +210,7 @@ public record MachineOptions(
      * from its memory budget, and a budget for so small a queue would have no room for the tree.
      */
     long queueWeight() {
-        long realBytesMax =
-                new MemoryBudget(peer(List.of(), false).memory()).of(MemoryKind.LOG).max();
+        long realBytesMax = new MemoryBudget(memoryLimits()).of(MemoryKind.LOG).max();
         return Math.max(1, realBytesMax / log.writer.queuedBytesMax);
     }
 
@@ -202,26 +220,37 @@ public record MachineOptions(
                 budgetBytes, 8 << 10, 64 << 10, MemoryLimits.IDENTITY_BYTES_DEFAULT, 0, 0);
     }
 
-    /** What the servers' peers are told. They look for unused containers often. */
-    PeerOptions peer(List<String> linearizablePaths, boolean loginRequired) {
-        var containers = new ReplicaOptions.Containers(5L * tickMillis, 10_000, 0);
-        PeerOptions defaults = PeerOptions.defaults(tickMillis);
-        RequestLimits requests = defaults.requests();
-        return new PeerOptions(
-                new ReplicaOptions(tickMillis, 0, snapCount, 4L << 30, containers),
-                new RequestLimits(
-                        requests.maxFrameBytes(),
-                        requests.outstandingPerConnectionMax(),
-                        requests.outstandingMax(),
-                        requests.largeThresholdBytes(),
-                        loginRequired ? Set.of("digest") : Set.of()),
-                defaults.admission(),
-                defaults.throttle(),
-                switch (memory) {
-                    case PLENTY -> defaults.memory();
-                    case SHORT -> little(1L << 30);
-                    case TIGHT -> little(TIGHT_BUDGET_BYTES);
-                },
-                new Extensions.Options(true, linearizablePaths));
+    private MemoryLimits memoryLimits() {
+        return switch (memory) {
+            case PLENTY -> PeerOptions.defaults(tickMillis).memory();
+            case SHORT -> little(1L << 30);
+            case TIGHT -> little(TIGHT_BUDGET_BYTES);
+        };
+    }
+
+    /**
+     * @param zab null for a single server
+     */
+    ServerSettings settings(ZabOptions zab, LiveSettings live, Checks checks) {
+        return new ServerSettings(
+                zab,
+                clients,
+                new PeerOptions(
+                        live.replica(tickMillis, snapCount),
+                        live.requestLimits(checks.isLoginRequired()),
+                        live.admission(tickMillis),
+                        live.throttle(),
+                        memoryLimits(),
+                        new Extensions.Options(true, checks.linearizablePaths())),
+                new PrepareOptions(
+                        TREE.extendedTypes(),
+                        tuning.writes().enforceQuota(),
+                        TREE.digest(),
+                        tuning.writes().closeSessionPaths(),
+                        zab != null && zab.reconfig().enabled(),
+                        PrepareOptions.TXN_BYTES_MAX_DEFAULT),
+                TREE,
+                tuning.network(tickMillis),
+                live.admitsOnlyListed());
     }
 }

@@ -23,6 +23,7 @@ import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.Wait;
 import zabra.peer.network.DiskSyncStorage;
+import zabra.peer.network.NetworkOptions;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.replica.Replica;
@@ -54,7 +55,6 @@ import zabra.tree.DataTree;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.IpAuthProvider;
-import zabra.tree.prepare.PrepareOptions;
 
 /**
  * A server's memory: the production peer, recovered from a disk, with threads that are events. One
@@ -76,6 +76,7 @@ final class ServerProcess {
     private final long treeSeed;
     private DataTree tree;
     private final Peer peer;
+    private final SimulatedConnections connections;
     private final Processor processor;
     private final SimulatedThread replicaThread;
     private final List<SimulatedLane> lanes = new ArrayList<>();
@@ -139,16 +140,17 @@ final class ServerProcess {
                 new DurableSteps(
                         log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
         Journal journal = journal(log, steps, fuse);
-        SimulatedConnections connections = connections(snapshots, network);
+        ServerSettings settings = machine.settings(alone ? null : memberships.current());
+        connections = connections(snapshots, network, settings.network());
         Ensemble ensemble =
                 alone
                         ? null
                         : new Ensemble(
-                                place.options(options, memberships.current(), machine.preference()),
+                                settings.zab(),
                                 state(found, memberships),
                                 tampering.port(place.sid(), connections.port()),
-                                options.clients());
-        peer = peer(ensemble, journal, saving);
+                                settings.member());
+        peer = peer(settings, ensemble, journal, saving);
         processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
         if (alone) {
@@ -160,6 +162,7 @@ final class ServerProcess {
         } else {
             connections.open(tampering.inbox(place.sid(), peer.ensemble()));
         }
+        noteSettings(settings);
         network.listen(life, name + ":client", this::accept);
         wake();
     }
@@ -215,11 +218,13 @@ final class ServerProcess {
         return new Found(recovered, stored, Optional.empty());
     }
 
-    private SimulatedConnections connections(Snapshots snapshots, Network network) {
+    private SimulatedConnections connections(
+            Snapshots snapshots, Network network, NetworkOptions options) {
         return new SimulatedConnections(
                 machine,
                 life,
                 network,
+                options,
                 dice,
                 new DiskSyncStorage(
                         data,
@@ -245,19 +250,37 @@ final class ServerProcess {
                 found.abstention());
     }
 
-    private Peer peer(Ensemble ensemble, Journal journal, SimulatedSnapshots saving) {
+    private Peer peer(
+            ServerSettings settings,
+            Ensemble ensemble,
+            Journal journal,
+            SimulatedSnapshots saving) {
         var digests = new DigestAuthProvider("SHA1", Permissions.SUPER_DIGEST);
-        boolean reconfig = machine.place().changes();
         return new Peer(
                 tree,
                 new TreeLock(),
                 new Acls(List.of(new IpAuthProvider(), digests), false),
-                machine.options().peer(checks.linearizablePaths(), checks.isLoginRequired()),
-                new PrepareOptions(
-                        true, false, true, true, reconfig, PrepareOptions.TXN_BYTES_MAX_DEFAULT),
+                settings.peer(),
+                settings.prepare(),
                 (int) machine.place().sid(),
                 ensemble,
                 new PeerPorts(processor, journal, saving, dice, new Events()));
+    }
+
+    /** As a real server applies a reload. */
+    void reload(ServerSettings next) {
+        peer.change(next.peer(), next.prepare().txnBytesMax());
+        if (!alone) {
+            member().setPreference(next.zab().preference());
+        }
+        noteSettings(next);
+    }
+
+    private void noteSettings(ServerSettings settings) {
+        checks.configured(settings.peer().replica());
+        if (!alone) {
+            connections.admitOnlyListed(settings.admitsOnlyListed());
+        }
     }
 
     private SimulatedTransport accept(Socket socket) {

@@ -11,15 +11,12 @@ import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.network.ConnectionLog;
 import zabra.peer.network.Dialer;
-import zabra.peer.network.ElectionOptions;
 import zabra.peer.network.LinkEncoder;
-import zabra.peer.network.LinkOptions;
 import zabra.peer.network.Loop;
 import zabra.peer.network.NetworkOptions;
 import zabra.peer.network.NetworkPorts;
 import zabra.peer.network.Outgoing;
 import zabra.peer.network.ServerConnections;
-import zabra.peer.network.StrangerOptions;
 import zabra.peer.network.SyncStorage;
 import zabra.peer.network.Transfer;
 import zabra.protocol.quorum.PeerAddress;
@@ -33,8 +30,6 @@ import zabra.simulator.world.Network;
  * loop and sockets are in production.
  */
 final class SimulatedConnections {
-    private static final int CALL_BACK_MILLIS = 1000;
-
     private final Machine machine;
     private final Incarnation life;
     private final Processor processor;
@@ -47,6 +42,7 @@ final class SimulatedConnections {
             Machine machine,
             Incarnation life,
             Network network,
+            NetworkOptions options,
             Dice dice,
             SyncStorage storage,
             Supplier<Membership> membership) {
@@ -61,7 +57,7 @@ final class SimulatedConnections {
                 new ServerConnections(
                         machine.place().sid(),
                         membership,
-                        options(machine.options().silenceMillis()),
+                        options,
                         new NetworkPorts(
                                 new OneLoop(),
                                 dialer,
@@ -72,16 +68,6 @@ final class SimulatedConnections {
                                 new Log()));
     }
 
-    /** As in production, but for limits so small that they are reached. */
-    private static NetworkOptions options(int silenceMillis) {
-        StrangerOptions strangers = new StrangerOptions(64, silenceMillis);
-        return new NetworkOptions(
-                strangers,
-                strangers,
-                new ElectionOptions(false, CALL_BACK_MILLIS, silenceMillis, 100, 3000, 64),
-                new LinkOptions(1024, 4 << 20, 1 << 20, 4 << 20, 16 << 10));
-    }
-
     EnsemblePort port() {
         return connections;
     }
@@ -89,10 +75,13 @@ final class SimulatedConnections {
     /** Listens, and reports to {@code inbox} from now on. */
     void open(EnsembleInbox inbox) {
         connections.open(inbox);
-        connections.admitOnlyListed(machine.admitsOnlyListed());
         Member.Endpoint endpoint = machine.place().self().endpoints().getFirst();
         listen(endpoint.electionAddress().toString(), connections::acceptElection);
         listen(endpoint.quorumAddress().toString(), connections::acceptQuorum);
+    }
+
+    void admitOnlyListed(boolean listedOnly) {
+        loop.run(() -> connections.admitOnlyListed(listedOnly));
     }
 
     private void listen(String address, Consumer<SimulatedWire> accept) {

@@ -31,7 +31,7 @@ final class SimulatedWire implements Wire, Network.Receiver {
 
     @Override
     public String remoteHost() {
-        return Network.literal(socket.remoteHost());
+        return socket.remoteAddress();
     }
 
     @Override

@@ -56,6 +56,9 @@ final class Advice {
      */
     private final Set<Long> goneBackOnAll = new TreeSet<>();
 
+    /** Whether empty voters have ever begun a new ensemble. */
+    private boolean begunAnew;
+
     Advice(
             World world,
             RuleCounts counts,
@@ -84,6 +87,10 @@ final class Advice {
     /** A server starts although the last restore, or its going back, has not run on all servers. */
     void interleave(long restoreZxid) {
         interleaved.add(restoreZxid);
+    }
+
+    void beginAnew() {
+        begunAnew = true;
     }
 
     /** The operator does not look whether the servers serve, and meets the next incident. */
@@ -184,13 +191,13 @@ final class Advice {
         if (runLate(excluded, command)) {
             return true;
         }
-        // "Server 2 has already gone back." The manual names two causes for this release.
+        // "Server 2 has already gone back." The manual names three causes for this release.
         boolean servedBetween =
                 command instanceof Command.Back back
                         && interleaved.contains(back.zxid())
                         && (back.ofExact() || excluded.hasServedSinceCommand());
         boolean waitedBefore = server.data().exclusion().flatMap(Exclusion::earlier).isPresent();
-        return (servedBetween || waitedBefore) && giveUp(server);
+        return (servedBetween || waitedBefore || begunAnew) && giveUp(server);
     }
 
     /** "Leader 1 lacks data that this server has." */

@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import zabra.recovery.Decision;
 import zabra.recovery.Plan;
 import zabra.recovery.Refusal;
 import zabra.recovery.Request.EpochChoice;
+import zabra.simulator.check.Check;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
@@ -51,12 +53,27 @@ public final class Operator {
                 machines.stream().map(each -> new Terminal(each, rule, counts)).toList();
         terminals = new Terminals(world, checks, all, writers, leaders);
         advice = new Advice(world, counts, terminals, leaders, writers, this::anyArchive);
+        checks.add(
+                new Check() {
+                    @Override
+                    public boolean outlivesLostDisks() {
+                        return true;
+                    }
+
+                    @Override
+                    public void beginsEmpty() {
+                        rule.restored(Set.of());
+                        advice.beginAnew();
+                    }
+                });
     }
 
     /** Returns how many writes were acknowledged. */
     public long run() {
-        // The operator can empty all disks on purpose. A restore follows, and no new ensemble.
-        machines.forEach(Machine::neverBeginEmpty);
+        // In the other seeds, voters whose disks are all empty begin a new ensemble.
+        if (dice.named("autocreate").nextBoolean()) {
+            machines.forEach(Machine::neverBeginEmpty);
+        }
         machines.forEach(Machine::start);
         writers.start();
         awaitWrite("a new ensemble serves");

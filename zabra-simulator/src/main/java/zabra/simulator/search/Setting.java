@@ -4,6 +4,7 @@ import java.util.List;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.machine.Tuning;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
 
@@ -51,7 +52,8 @@ enum Setting {
                         settings.contains(LOCAL_SESSIONS), true, settings.contains(READ_ONLY_MODE)),
                 settings.contains(SHORT_EPOCHS) ? FEW : ZabOptions.COUNTER_MAX,
                 memory(settings),
-                settings.contains(SLOW_FAILOVER) ? 0 : FAILOVER_MILLIS);
+                settings.contains(SLOW_FAILOVER) ? 0 : FAILOVER_MILLIS,
+                Tuning.USUAL);
     }
 
     private static MachineOptions.Memory memory(List<Setting> settings) {

@@ -19,6 +19,9 @@ public final class Network {
 
     private static final String LITERAL = "@";
 
+    /** Before a host's name: an address that leads to the host, and that its name does not have. */
+    static final String SECOND = "~";
+
     /** Takes what comes on one side of a connection. */
     public interface Receiver {
         /** The next bytes; the array is the receiver's. */
@@ -63,6 +66,7 @@ public final class Network {
     private final Map<String, Listening> listeners = new TreeMap<>();
     private final Set<Path> cut = new LinkedHashSet<>();
     private final Set<Path> blockedPorts = new LinkedHashSet<>();
+    private final Set<Path> secondAddresses = new LinkedHashSet<>();
     private final Map<Path, Long> delayedPorts = new LinkedHashMap<>();
     private final Map<Path, Long> bytesPerSecond = new LinkedHashMap<>();
     private final Map<Path, Long> mendedMicros = new LinkedHashMap<>();
@@ -128,8 +132,8 @@ public final class Network {
             String dialed,
             java.util.function.Function<Socket, Receiver> connected,
             Runnable failed) {
-        boolean literal = dialed.startsWith(LITERAL);
-        String address = literal ? dialed.substring(LITERAL.length()) : dialed;
+        boolean literal = dialed.startsWith(LITERAL) || dialed.startsWith(SECOND);
+        String address = literal ? dialed.substring(1) : dialed;
         String host = address.substring(0, address.indexOf(':'));
         boolean stale = time.nowMicros() < staleUntilMicros.getOrDefault(host, 0L);
         if ((stale && !literal)
@@ -159,6 +163,9 @@ public final class Network {
         String name = from.name() + ">" + address + "/" + connections++;
         Socket near = new Socket(this, name, from);
         Socket far = new Socket(this, name, there.owner);
+        if (secondAddresses.contains(new Path(from.host(), there.owner.host()))) {
+            near.useSecondAddress();
+        }
         near.pairWith(far);
         far.pairWith(near);
         open.add(near);
@@ -209,6 +216,11 @@ public final class Network {
         }
     }
 
+    /** Both ends learn that their swallowed connections are dead. */
+    public void endSwallowed() {
+        sockets().forEach(Socket::timeOut);
+    }
+
     /**
      * Until {@link #mendAll}, a firewall drops all packets between a host and a port.
      *
@@ -225,6 +237,12 @@ public final class Network {
     public void blockNewConnections(String from, String address) {
         trace.line("network", "blocks " + from + ">" + address);
         blockedPorts.add(new Path(from, address));
+    }
+
+    /** Until {@link #mendAll}, a new route gives the new connections of a host another address. */
+    public void callFromSecondAddress(String from, String to) {
+        trace.line("network", "gives " + from + " a second address towards " + to);
+        secondAddresses.add(new Path(from, to));
     }
 
     /**
@@ -284,6 +302,7 @@ public final class Network {
     /** All paths are whole and fast, and new connections reach all ports. */
     public void mendAll() {
         blockedPorts.clear();
+        secondAddresses.clear();
         if (isSlow()) {
             bytesPerSecond.clear();
             delayedPorts.clear();

@@ -19,6 +19,7 @@ public final class Socket {
     private long incomingBytes;
     private boolean reading = true;
     private Socket other;
+    private String address;
     private Network.Receiver receiver;
     private long lastDueMicros;
     private long lateMicros;
@@ -35,6 +36,7 @@ public final class Socket {
         this.network = network;
         this.connection = connection;
         this.owner = owner;
+        this.address = Network.literal(owner.host());
     }
 
     void pairWith(Socket peer) {
@@ -53,6 +55,15 @@ public final class Socket {
     /** The host at the other end. */
     public String remoteHost() {
         return other.owner.host();
+    }
+
+    /** The address that the other end has on this connection. */
+    public String remoteAddress() {
+        return other.address;
+    }
+
+    void useSecondAddress() {
+        address = Network.SECOND + owner.host();
     }
 
     public String connection() {
@@ -193,6 +204,15 @@ public final class Socket {
         for (Socket side : new Socket[] {this, other}) {
             side.loseSome();
             side.swallowed = true;
+        }
+    }
+
+    /** TCP gives up a swallowed connection. */
+    void timeOut() {
+        if (swallowed) {
+            swallowed = false;
+            arrive(null);
+            deaf = true;
         }
     }
 

@@ -1,0 +1,97 @@
+package zabra.simulator.machine;
+
+import java.util.List;
+import zabra.peer.network.ElectionOptions;
+import zabra.peer.network.LinkOptions;
+import zabra.peer.network.NetworkOptions;
+import zabra.peer.network.StrangerOptions;
+import zabra.simulator.world.Dice;
+
+/**
+ * The settings that scripted tests leave at their usual values, and that each seed draws.
+ *
+ * @param writes the switches of the tree and of preparing
+ * @param live the first values of the settings that a reload changes
+ */
+public record Tuning(
+        Timers timers, Transfers transfers, Writes writes, int votersMin, LiveSettings live) {
+    public static final Tuning USUAL =
+            new Tuning(Timers.USUAL, Transfers.USUAL, Writes.USUAL, 2, LiveSettings.USUAL);
+
+    /**
+     * @param initLimit in ticks, as is {@code syncLimit}
+     * @param callBackMillis see {@link ElectionOptions}
+     */
+    public record Timers(int initLimit, int syncLimit, int electionWaitMillis, int callBackMillis) {
+        static final Timers USUAL = new Timers(10, 5, 200, 1_000);
+
+        private static Timers draw(Dice dice) {
+            return new Timers(
+                    dice.pick(List.of(5, 10, 10, 30, 100)),
+                    dice.pick(List.of(3, 5, 5, 10, 30, 100, 100)),
+                    dice.pick(List.of(50, 200, 200)),
+                    dice.pick(List.of(500, 1_000, 1_000)));
+        }
+    }
+
+    /**
+     * What servers send each other. The limits are so small that seeds reach them.
+     *
+     * @param queuedBytesMax see {@link LinkOptions}, as for {@code unreadBytesMax}
+     */
+    public record Transfers(
+            boolean alwaysSnapshot,
+            long windowHeapBytesMax,
+            long queuedBytesMax,
+            long unreadBytesMax) {
+        static final Transfers USUAL = new Transfers(false, 32L << 20, 1 << 20, 16 << 10);
+
+        private static Transfers draw(Dice dice) {
+            return new Transfers(
+                    dice.oneIn(12),
+                    dice.oneIn(4) ? dice.between(1_000L, 50_000L) : USUAL.windowHeapBytesMax,
+                    dice.between(256L << 10, 1 << 20),
+                    dice.between(2L << 10, 64L << 10));
+        }
+    }
+
+    /** See {@link zabra.tree.prepare.PrepareOptions}. */
+    public record Writes(boolean enforceQuota, boolean closeSessionPaths) {
+        static final Writes USUAL = new Writes(false, true);
+    }
+
+    static Tuning draw(Dice dice) {
+        return new Tuning(
+                Timers.draw(dice),
+                Transfers.draw(dice),
+                new Writes(dice.nextBoolean(), !dice.oneIn(4)),
+                dice.oneIn(4) ? 1 : 2,
+                LiveSettings.draw(dice));
+    }
+
+    /** With ZooKeeper's timing, each silent fault lasts for these limits. */
+    Tuning withShortLimits() {
+        Timers shorter =
+                new Timers(
+                        Math.min(timers.initLimit, Timers.USUAL.initLimit),
+                        Math.min(timers.syncLimit, Timers.USUAL.syncLimit),
+                        timers.electionWaitMillis,
+                        timers.callBackMillis);
+        return new Tuning(shorter, transfers, writes, votersMin, live);
+    }
+
+    NetworkOptions network(int tickMillis) {
+        int silenceMillis = tickMillis * timers.syncLimit;
+        StrangerOptions strangers = new StrangerOptions(64, silenceMillis);
+        return new NetworkOptions(
+                strangers,
+                strangers,
+                new ElectionOptions(false, timers.callBackMillis, silenceMillis, 100, 3000, 64),
+                new LinkOptions(
+                        1024,
+                        4 << 20,
+                        transfers.queuedBytesMax,
+                        4 * transfers.queuedBytesMax,
+                        transfers.unreadBytesMax));
+    }
+}
