@@ -251,8 +251,11 @@ final class LostQuorums {
         Machine leader = leader();
         Machine at = dice.oneIn(2) ? leader : dice.pick(machines);
         ScriptedClient client = new ScriptedClient("last", world, checks, at.name(), timeoutMillis);
-        // A local session cannot move to another server.
-        boolean excused = options.clients().localSessions() || !liftRestrictions(client);
+        // A local session cannot move to another server, and weights can make the leader a quorum.
+        boolean excused =
+                options.clients().localSessions()
+                        || Machine.areQuorum(List.of(leader))
+                        || !liftRestrictions(client);
         if (!checks.counts().checkUnless(excused, SESSIONS)) {
             client.walkAway();
             return;

@@ -106,7 +106,7 @@ public final class Simulation {
         // In some seeds, this server behaves like an older release.
         int older = dice.named("older").between(1, 8 * servers);
         boolean fast = servers > 1 && wanted.failoverMillis() > 0 && older > names.size();
-        machineOptions = fast ? wanted : wanted.withShortLimits();
+        machineOptions = wanted.withTiming(fast);
         checks = checks(dice, membership, names, fast);
         for (int sid = 1; sid <= servers + spare; sid++) {
             Membership known =

@@ -84,6 +84,10 @@ final class Discovery {
         }
     }
 
+    boolean hasPromised(long sid) {
+        return promised.contains(sid);
+    }
+
     boolean isPromised() {
         return roster.quorums().containsQuorum(promised);
     }

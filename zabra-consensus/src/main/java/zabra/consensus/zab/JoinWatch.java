@@ -50,12 +50,20 @@ final class JoinWatch {
      * its machine has restarted, and the link only looks open.
      */
     void doubt() {
-        if (member.failover().isEnabled()) {
+        if (member.failover().isEnabled()
+                && member.pace().running() - heardAt >= Voting.QUERY_MILLIS) {
             doubtEnd =
                     Math.min(
                             doubtEnd,
                             member.now() + TIMEOUTS * member.failover().startTimeoutMillis());
         }
+    }
+
+    /** Whether the elected server should have ended its election by now. */
+    boolean isOverdue() {
+        return member.failover().isEnabled()
+                && member.pace().running() - heardAt
+                        >= TIMEOUTS * member.failover().startTimeoutMillis();
     }
 
     /** When a doubted link counts as dead. */

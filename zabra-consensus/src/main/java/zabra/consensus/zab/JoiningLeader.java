@@ -163,7 +163,10 @@ final class JoiningLeader implements Phase {
             return;
         }
         boolean unanswered = stage == LearningStage.DIALING || stage == LearningStage.INTRODUCED;
-        if (from == leader && !unanswered && vote.state() == PeerState.LOOKING) {
+        if (from == leader
+                && !unanswered
+                && !stage.isOwnWork()
+                && vote.state() == PeerState.LOOKING) {
             watch.doubt();
         }
         if (from != leader || !unanswered) {
@@ -174,6 +177,9 @@ final class JoiningLeader implements Phase {
             fail(" has begun another election");
         } else if (vote.leader() != leader && vote.electionEpoch() >= round) {
             fail(" votes for server " + vote.leader());
+        } else if (vote.state() == PeerState.LOOKING && !prospective && watch.isOverdue()) {
+            member.failover().startTimedOut();
+            fail(" still looks for a leader");
         }
     }
 

@@ -245,6 +245,11 @@ final class Leading implements Phase, Leader {
     void promised(LearnerState learner, AckEpoch ack) throws Breach {
         if (stage == LeadingStage.GATHERING) {
             discovery.promised(learner, ack);
+            if (learner.isVoter()
+                    && ack.currentEpoch() == AckEpoch.ALREADY_ACCEPTED
+                    && !discovery.hasPromised(learner.sid())) {
+                waiting.repeatedPromise(learner.sid());
+            }
         }
         learner.promise(ack.lastZxid());
         if (stage == LeadingStage.GATHERING) {
@@ -257,6 +262,7 @@ final class Leading implements Phase, Leader {
     private void checkPromises() {
         if (discovery.isPromised()) {
             enter(LeadingStage.SYNCHRONIZING);
+            waiting.promised();
             member.roster().begin(epoch);
             // Learners are synchronized meanwhile. This server counts when the epoch is on disk.
             history.storeCurrentEpoch(epoch);

@@ -16,6 +16,7 @@ import zabra.protocol.quorum.PeerState;
  *   <li>A voter that looks for a leader joins only one that a quorum of other voters names.
  *   <li>A follower whose link is dead leaves only if a quorum has lost the leader.
  *   <li>A voter with uncommitted transactions joins only after their commit.
+ *   <li>A voter that has promised this epoch before cannot promise it again.
  * </ul>
  */
 final class WaitingVoters {
@@ -28,12 +29,30 @@ final class WaitingVoters {
     /** The running time at which each voter has last named this server as its leader. */
     private final Map<Long, Long> supportedAt = new TreeMap<>();
 
+    /** The voters whose repeated promises do not count. They are also in {@link #waiting}. */
+    private final Set<Long> repeating = new TreeSet<>();
+
     WaitingVoters(PhaseContext member, Learners learners) {
         this.member = member;
         this.learners = learners;
     }
 
+    /** That voter can only help in a later epoch. */
+    void repeatedPromise(long voter) {
+        repeating.add(voter);
+        waiting.putIfAbsent(voter, member.pace().running());
+    }
+
+    /** A quorum has promised the epoch, so each voter can join. */
+    void promised() {
+        repeating.forEach(waiting::remove);
+        repeating.clear();
+    }
+
     void voted(long voter, Notification vote) {
+        if (repeating.contains(voter)) {
+            return;
+        }
         if (vote.query() && isServing(voter)) {
             // This follower suspects its leader.
             supportedAt.remove(voter);
@@ -74,7 +93,9 @@ final class WaitingVoters {
         if (!waiting.isEmpty()) {
             waiting.keySet()
                     .removeIf(voter ->
-                            isHeardOnLink(voter) || member.voting().election().isAbsent(voter));
+                            (isHeardOnLink(voter) && !repeating.contains(voter))
+                                    || member.voting().election().isAbsent(voter));
+            repeating.retainAll(waiting.keySet());
         }
     }
 

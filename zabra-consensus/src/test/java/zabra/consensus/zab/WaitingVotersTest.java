@@ -73,6 +73,17 @@ final class WaitingVotersTest {
     }
 
     @Test
+    void anElectedServerElectsAgainForAVoterThatHasPromisedItsEpochBefore() {
+        leader.lead(z(1, 2), 1);
+        var restarted = leader.connect(1, 1, LearnerInfo.withRanges(1, 0).withHeartbeats(true));
+        leader.zab.onAcceptedEpochStored(2);
+        restarted.says(new AckEpoch(z(1, 2), AckEpoch.ALREADY_ACCEPTED));
+
+        assertThat(roleAfter(TIMEOUT - 1)).isEqualTo(Role.LEADING);
+        assertThat(roleAfter(TIMEOUT)).isEqualTo(Role.LOOKING);
+    }
+
+    @Test
     void aLeaderStaysForServersThatCannotElectIt() {
         establish(true);
         looks(2, Election.NO_DATABASE);

@@ -81,6 +81,7 @@ public final class ReadsAreLinearizable implements Check {
                 operation.op() == OpCode.SYNC && operation.error() == ErrorCode.NOAUTH.code();
         boolean showsState =
                 !refusedSync
+                        && operation.error() != ErrorCode.THROTTLEDOP.code()
                         && operation.error() != ErrorCode.NOTREADONLY.code()
                         && operation.error() != ErrorCode.SYSTEMERROR.code();
         if (before != null && counts.checkUnless(!showsState, RULE) && operation.zxid() < before) {

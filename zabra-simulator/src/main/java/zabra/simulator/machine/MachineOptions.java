@@ -167,9 +167,10 @@ public record MachineOptions(
         return with(clients, 0, tuning);
     }
 
-    /** For an ensemble that has ZooKeeper's timing. */
-    public MachineOptions withShortLimits() {
-        return with(clients, failoverMillis, tuning.withShortLimits());
+    /** The settings that suit an ensemble with the fast failover, or with ZooKeeper's timing. */
+    public MachineOptions withTiming(boolean fast) {
+        return with(
+                clients, failoverMillis, fast ? tuning.withTwoVoters() : tuning.withShortLimits());
     }
 
     /** For a test whose planted bug needs the usual settings. */

@@ -80,6 +80,11 @@ public record Tuning(
         return new Tuning(shorter, transfers, writes, votersMin, live);
     }
 
+    /** A single voter gives no leases. */
+    Tuning withTwoVoters() {
+        return new Tuning(timers, transfers, writes, 2, live);
+    }
+
     NetworkOptions network(int tickMillis) {
         int silenceMillis = tickMillis * timers.syncLimit;
         StrangerOptions strangers = new StrangerOptions(64, silenceMillis);

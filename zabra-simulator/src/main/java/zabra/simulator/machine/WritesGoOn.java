@@ -79,6 +79,7 @@ public final class WritesGoOn implements Check {
         boolean allExcused =
                 !Machine.areQuorum(healthy)
                         || world.network().isSlow()
+                        || cannotReplaceHangingDisk(healthy)
                         || machines.stream().anyMatch(each -> each.isSlow() && each.isLeading());
         for (Machine machine : machines) {
             if (allExcused || machine.isSlow()) {
@@ -94,6 +95,15 @@ public final class WritesGoOn implements Check {
             }
         }
         waiting.removeIf(each -> !each.write.isOpen());
+    }
+
+    /**
+     * The leader keeps its clients, and two servers that could replace it do not find each other.
+     */
+    private boolean cannotReplaceHangingDisk(List<Machine> healthy) {
+        return machines.stream().anyMatch(each -> each.hasHangingLog() && each.isLeading())
+                && healthy.stream().filter(each -> world.network().isStale(each.name())).count()
+                        > 1;
     }
 
     private long progressMillis(Waiting one) {

@@ -117,6 +117,11 @@ public final class Network {
         staleUntilMicros.put(host, time.nowMicros() + micros);
     }
 
+    /** Whether the name of the host leads to an address that the host no longer has. */
+    public boolean isStale(String host) {
+        return time.nowMicros() < staleUntilMicros.getOrDefault(host, 0L);
+    }
+
     /** What leads to a host whatever its name does. */
     public static String literal(String host) {
         return LITERAL + host;
@@ -135,8 +140,7 @@ public final class Network {
         boolean literal = dialed.startsWith(LITERAL) || dialed.startsWith(SECOND);
         String address = literal ? dialed.substring(1) : dialed;
         String host = address.substring(0, address.indexOf(':'));
-        boolean stale = time.nowMicros() < staleUntilMicros.getOrDefault(host, 0L);
-        if ((stale && !literal)
+        if ((isStale(host) && !literal)
                 || isCut(from.host(), host)
                 || isCut(host, from.host())
                 || blockedPorts.contains(new Path(from.host(), address))) {
