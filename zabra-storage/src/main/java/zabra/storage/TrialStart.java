@@ -45,7 +45,7 @@ public final class TrialStart {
             UnfinishedCopy.discard(
                     ownSnapshots,
                     ownLogs,
-                    () -> {
+                    _ -> {
                         throw new StorageException(
                                 snapshots.describe("copying")
                                         + " marks the data as incomplete, so a start would delete"
