@@ -391,6 +391,37 @@ final class ReloadCommandTest {
         assertThat(site.write(4, 1)).isEqualTo(ErrorCode.OK);
     }
 
+    @Test
+    void aVoterIsAddedAndRemovedWithoutReconfigurationAlthoughOnlyListedServersAreAdmitted()
+            throws Exception {
+        start(3, "member.admit=listed");
+        InProcessEnsemble servers = site.servers;
+        servers.lines.put(4, servers.quorumAddress(4) + ";" + servers.address(4));
+        servers.launch(ServerEnvironment.system(), 4);
+        assertThat(Run.of("reload", servers.write(1).toString()).code())
+                .as("unconfirmed")
+                .isNotZero();
+        for (int sid = 1; sid <= 3; sid++) {
+            Run run = Run.of("reload", servers.write(sid).toString(), "--yes");
+            assertExit(0, run, "the admission of server 4 at 127.0.0.1");
+        }
+        servers.connect(4).close();
+        restartWhileTheOthersWrite();
+
+        servers.lines.remove(4);
+        restartWhileTheOthersWrite();
+        servers.stop(4);
+        assertThat(site.write(1, 1)).isEqualTo(ErrorCode.OK);
+    }
+
+    private void restartWhileTheOthersWrite() throws Exception {
+        for (int sid = 1; sid <= 3; sid++) {
+            site.servers.stop(sid);
+            assertThat(site.write(sid % 3 + 1, 1)).isEqualTo(ErrorCode.OK);
+            site.servers.start(sid);
+        }
+    }
+
     private Run reloadLogins(String members, String own) throws IOException {
         site.writeJaas("user_alice=secret", members, own);
         return site.reload("", "--all");

@@ -45,7 +45,8 @@ record LiveParts(
         config.ensemble()
                 .ifPresent(own -> {
                     peer.replica().member().setPreference(own.preference());
-                    member.orElseThrow().change(own.ports(), next.logins().servers());
+                    member.orElseThrow()
+                            .change(own.ports(), next.logins().servers(), next.futureMembers());
                 });
     }
 }

@@ -184,6 +184,11 @@ public final class QuorumNetwork {
         loop.execute(connections::closeOutsiders);
     }
 
+    /** See {@link ServerConnections#admitFutureMembers}. */
+    public void admitFutureMembers(List<Member> servers) {
+        loop.execute(() -> connections.admitFutureMembers(servers));
+    }
+
     /** See {@link ServerConnections#admitOnlyListed}. */
     public void admitOnlyListed(boolean listedOnly) {
         loop.execute(() -> connections.admitOnlyListed(listedOnly));

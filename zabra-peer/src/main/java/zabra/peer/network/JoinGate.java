@@ -3,6 +3,7 @@ package zabra.peer.network;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,7 @@ final class JoinGate {
     private final Set<String> logged = new HashSet<>();
 
     private boolean listedOnly;
+    private List<Member> futureMembers = List.of();
 
     JoinGate(Supplier<Membership> membership, NetworkPorts ports) {
         this.membership = membership;
@@ -47,6 +49,13 @@ final class JoinGate {
     boolean setListedOnly(boolean next) {
         boolean stricter = next && !listedOnly;
         listedOnly = next;
+        return stricter;
+    }
+
+    /** Returns whether the gate has become stricter. */
+    boolean setFutureMembers(List<Member> next) {
+        boolean stricter = listedOnly && !next.containsAll(futureMembers);
+        futureMembers = next;
         return stricter;
     }
 
@@ -99,9 +108,8 @@ final class JoinGate {
                                                 + " does not have that address")
                                 .orElse(
                                         "that server is no member. To admit it, run zabra ensemble"
-                                            + " add. Without reconfigEnabled, reload all servers"
-                                            + " with member.admit=any until each has the new"
-                                            + " line"));
+                                                + " add. Without reconfigEnabled, add its line to"
+                                                + " zoo.cfg on each server, and run zabra reload"));
         return false;
     }
 
@@ -134,6 +142,7 @@ final class JoinGate {
 
     Optional<Member> listed(long sid) {
         return Optional.ofNullable(membership.get().members().get(sid))
+                .or(() -> futureMembers.stream().filter(each -> each.sid() == sid).findFirst())
                 .or(() ->
                         Optional.ofNullable(announced.get(sid))
                                 .filter(entry -> ports.loop().nanos() - entry.nanos < MINUTE_NANOS)

@@ -98,6 +98,14 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         }
     }
 
+    /** Admits these servers like members, instead of the earlier ones. Loop only. */
+    public void admitFutureMembers(List<Member> servers) {
+        if (gate.setFutureMembers(servers)) {
+            electionPort.closeUnlisted();
+            quorumPort.closeUnlisted();
+        }
+    }
+
     /** A member may have been removed, or an announcement may have ended. */
     private void reviewLearners() {
         quorumPort.closeLearners(sid -> gate.listed(sid).isEmpty());

@@ -1,6 +1,7 @@
 package zabra.server.ensemble;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -126,8 +127,10 @@ public final class EnsembleMember {
     }
 
     /** Applies the live keys of the two ports. */
-    public void change(QuorumPortsConfig ports, Optional<QuorumLogins> logins) {
+    public void change(
+            QuorumPortsConfig ports, Optional<QuorumLogins> logins, List<Member> futureMembers) {
         network.change(ports.tls(), withHosts(logins));
+        network.admitFutureMembers(futureMembers);
         network.admitOnlyListed(ports.listedOnly());
     }
 

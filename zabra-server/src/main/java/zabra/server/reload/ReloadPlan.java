@@ -56,7 +56,9 @@ record ReloadPlan(
         }
         boolean looksCut =
                 !loaded.file().endsWith("\n") && changes.stream().anyMatch(ReloadPlan::losesText);
-        UserReport users = new UserReport(present, new StartInputs(next, logins));
+        StartInputs inputs = new StartInputs(next, logins, FutureMembers.in(loaded.config(), next));
+        changes.addAll(FutureMembers.changes(present, inputs));
+        UserReport users = new UserReport(present, inputs);
         changes.addAll(users.changes());
         return new ReloadPlan(
                 users.after(),

@@ -132,6 +132,7 @@ public final class Reloader {
         }
         List<String> risks = new ArrayList<>(LoweredProtections.between(before.config(), next));
         risks.addAll(plan.users().newPrivileges(connected.privileges()));
+        risks.addAll(FutureMembers.risks(before, plan.next()));
         if (plan.looksCut()) {
             risks.add("The file ends inside a line, and has lost values. It may be half written.");
         }

@@ -32,7 +32,7 @@ public final class PresentSettings implements Supplier<ServerConfig> {
     }
 
     public synchronized void change(UnaryOperator<ServerConfig> change) {
-        replace(new StartInputs(change.apply(get()), inputs.logins()));
+        replace(new StartInputs(change.apply(get()), inputs.logins(), inputs.futureMembers()));
     }
 
     public synchronized void replace(StartInputs next) {

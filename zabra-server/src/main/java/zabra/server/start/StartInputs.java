@@ -1,7 +1,9 @@
 package zabra.server.start;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
+import zabra.consensus.quorum.Member;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.config.ServerConfig;
@@ -17,9 +19,15 @@ import zabra.server.run.StartException;
  * use this code.
  *
  * @param config with the stored members
+ * @param futureMembers the servers that a reload has found in the lines of {@code zoo.cfg}. They
+ *     may follow, and become members with the next start
  */
-public record StartInputs(ServerConfig config, ServerLogins logins) {
+public record StartInputs(ServerConfig config, ServerLogins logins, List<Member> futureMembers) {
     private static final int CONNECT_REQUEST_BYTES = 44;
+
+    public StartInputs(ServerConfig config, ServerLogins logins) {
+        this(config, logins, List.of());
+    }
 
     /** A server needs these first, for its health port. */
     public static Certificates certificates(ServerConfig config) throws StartException {
