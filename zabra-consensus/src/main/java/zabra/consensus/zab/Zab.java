@@ -342,11 +342,17 @@ public final class Zab implements Consensus {
         }
     }
 
-    /** See {@link LinkProbes#refresh}. The list is empty unless this server leads. */
-    public List<LinkProbes.State> probeLinks(long goodMillis, long badMillis) {
-        return roles.phase() instanceof Leading leading
-                ? leading.links().refresh(goodMillis, badMillis)
-                : List.of();
+    /**
+     * See {@link LinkProbes#refresh} and {@link LinkProbes#listen}. The list is empty unless this
+     * server leads.
+     */
+    public List<LinkProbes.State> probeLinks(
+            long goodMillis, long badMillis, Consumer<List<LinkProbes.State>> answered) {
+        if (!(roles.phase() instanceof Leading leading)) {
+            return List.of();
+        }
+        leading.links().listen(answered);
+        return leading.links().refresh(goodMillis, badMillis);
     }
 
     // ---- stopping

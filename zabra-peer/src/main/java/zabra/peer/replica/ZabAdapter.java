@@ -133,10 +133,15 @@ public final class ZabAdapter implements EnsembleEffects {
         replica.execute(() -> zab.setPreference(preference));
     }
 
-    /** See {@link Zab#probeLinks}. Any thread. */
-    public CompletableFuture<List<LinkProbes.State>> probeLinks(long goodMillis, long badMillis) {
-        return CompletableFuture.supplyAsync(
-                () -> zab.probeLinks(goodMillis, badMillis), replica::execute);
+    /**
+     * See {@link Zab#probeLinks}. Any thread. The replica thread tells the states, now and after
+     * each answer.
+     */
+    public CompletableFuture<Void> probeLinks(
+            long goodMillis, long badMillis, Consumer<List<LinkProbes.State>> states) {
+        return CompletableFuture.runAsync(
+                () -> states.accept(zab.probeLinks(goodMillis, badMillis, states)),
+                replica::execute);
     }
 
     /** Completes when leadership is handed over, or if it cannot be. Any thread. */

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import zabra.consensus.zab.handover.LinkProbes;
 import zabra.peer.Peer;
 import zabra.peer.port.Clock;
@@ -23,8 +24,6 @@ final class LinkEvidence {
     /** A question waits this long for a result that would replace a recent one. */
     private static final long REFRESH_MILLIS = 300;
 
-    private static final long POLL_MILLIS = 20;
-
     private final Peer peer;
     private final ServerStatus status;
     private final Clock clock;
@@ -33,6 +32,10 @@ final class LinkEvidence {
     private CompletableFuture<?> asking = CompletableFuture.completedFuture("");
 
     private volatile List<LinkProbes.State> states = List.of();
+
+    /** Completes when the states change next. */
+    private final AtomicReference<CompletableFuture<Void>> change =
+            new AtomicReference<>(new CompletableFuture<>());
 
     LinkEvidence(Peer peer, ServerStatus status, Clock clock) {
         this.peer = peer;
@@ -47,13 +50,14 @@ final class LinkEvidence {
             return CompletableFuture.completedFuture("");
         }
         if (asking.isDone()) {
-            asking =
-                    peer.replica()
-                            .member()
-                            .probeLinks(goodMillis, badMillis)
-                            .thenAccept(now -> states = now);
+            asking = peer.replica().member().probeLinks(goodMillis, badMillis, this::changed);
         }
         return asking;
+    }
+
+    private void changed(List<LinkProbes.State> now) {
+        states = now;
+        change.getAndSet(new CompletableFuture<>()).complete(null);
     }
 
     /** Begins new probes, and waits a moment for them. */
@@ -61,11 +65,20 @@ final class LinkEvidence {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         try {
             refresh(ASKED_GOOD_MILLIS, ASKED_BAD_MILLIS).get(timeoutMillis, TimeUnit.MILLISECONDS);
+            CompletableFuture<Void> next = change.get();
             while (System.nanoTime() - deadline < 0
                     && states.stream().anyMatch(state -> isAwaited(state, timeoutMillis))) {
-                Thread.sleep(POLL_MILLIS);
-                refresh(Long.MAX_VALUE, Long.MAX_VALUE)
-                        .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                long nanos =
+                        Math.min(
+                                deadline - System.nanoTime(),
+                                TimeUnit.MILLISECONDS.toNanos(LinkProbes.SLOW_MILLIS));
+                if (!next.thenApply(_ -> true)
+                        .completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)
+                        .get()) {
+                    // A probe may hang, so let the next one begin.
+                    var _ = refresh(Long.MAX_VALUE, Long.MAX_VALUE);
+                }
+                next = change.get();
             }
         } catch (ExecutionException | TimeoutException e) {
             // The earlier results count until they are too old.

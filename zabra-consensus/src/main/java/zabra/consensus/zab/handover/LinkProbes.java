@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import zabra.consensus.zab.handover.Leader.Learner;
 import zabra.protocol.quorum.QuorumMessage.Probe;
 import zabra.protocol.quorum.QuorumMessage.Probed;
@@ -26,7 +27,7 @@ public final class LinkProbes {
      * A member makes one probe after the other, so that many handshakes at once delay no heartbeat.
      * The next probe does not wait for a probe of this age, which may hang.
      */
-    private static final long SLOW_MILLIS = 200;
+    public static final long SLOW_MILLIS = 200;
 
     /** The way from one member to one port of a voter. */
     public record Link(long from, long to, boolean election) {}
@@ -62,6 +63,8 @@ public final class LinkProbes {
     /** These rounds are negative, and those of a move are positive. */
     private long round;
 
+    private Consumer<List<State>> listener = _ -> {};
+
     public LinkProbes(Server server, Leader leader) {
         this.server = server;
         this.leader = leader;
@@ -75,7 +78,7 @@ public final class LinkProbes {
      */
     public List<State> refresh(long goodMillis, long badMillis) {
         Map<Key, Entry> present = new LinkedHashMap<>();
-        List<State> states = new ArrayList<>();
+
         for (Key key : keys()) {
             Entry entry = entries.getOrDefault(key, new Entry());
             present.put(key, entry);
@@ -83,14 +86,25 @@ public final class LinkProbes {
                 entry.dueSince = OptionalLong.of(server.now());
                 entry.sentAt = OptionalLong.empty();
             }
-            states.add(
-                    new State(
-                            new Link(key.from.sid, key.to.sid, key.election),
-                            entry.result,
-                            entry.dueSince));
         }
         entries = present;
         present.keySet().stream().map(Key::from).distinct().forEach(this::beginNext);
+        return states();
+    }
+
+    /** Sets who gets the state of all links after each answer. */
+    public void listen(Consumer<List<State>> answered) {
+        listener = answered;
+    }
+
+    private List<State> states() {
+        List<State> states = new ArrayList<>();
+        entries.forEach((key, entry) ->
+                states.add(
+                        new State(
+                                new Link(key.from.sid, key.to.sid, key.election),
+                                entry.result,
+                                entry.dueSince)));
         return states;
     }
 
@@ -171,6 +185,7 @@ public final class LinkProbes {
                 entry.sentAt = OptionalLong.empty();
                 entry.dueSince = OptionalLong.empty();
                 beginNext(key.from);
+                listener.accept(states());
             }
         });
     }
