@@ -35,6 +35,14 @@ final class SavedCopies {
                                         + comparison(name)));
             }
         }
+        if (ReplacedData.isUnfinished(FileSystemDisk.forReading(dirs.snapshotFiles()))) {
+            found.add(
+                    FindingKind.SAVED_COPY.found(
+                            "The files version-2/replacing-* may hold writes that the ensemble has"
+                                    + " dropped.",
+                            "The server writes a saved copy from these files. If the files stay,"
+                                    + " free space in dataDir, and restart the server."));
+        }
         List<String> replaced = savedByCommands(dirs.data());
         if (!replaced.isEmpty()) {
             found.add(

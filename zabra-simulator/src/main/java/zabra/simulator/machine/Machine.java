@@ -292,9 +292,7 @@ public final class Machine {
     /** The leader probes the links that have no result of this age. */
     public CompletableFuture<List<LinkProbes.State>> probeLinks(long recentMillis) {
         CompletableFuture<List<LinkProbes.State>> result = new CompletableFuture<>();
-        life.after(
-                0,
-                () -> member().probeLinks(recentMillis, recentMillis).thenAccept(result::complete));
+        life.after(0, () -> member().probeLinks(recentMillis, recentMillis, result::complete));
         return result;
     }
 

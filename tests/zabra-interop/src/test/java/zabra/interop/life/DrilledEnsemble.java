@@ -186,6 +186,7 @@ final class DrilledEnsemble {
         }
         // The killed leader saves a copy if it has logged a proposal that no follower has got.
         // The status advises to delete that copy when no write is missing.
+        type(leader, "while ls data/version-2/replacing-* 2>/dev/null; do sleep 0.1; done");
         type(leader, "rm -f data/replaced-*.zip");
         restore(last);
         assertHas(witness, written);
