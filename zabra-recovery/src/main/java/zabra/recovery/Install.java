@@ -13,6 +13,7 @@ import zabra.storage.DiskFileStreams;
 import zabra.storage.EpochFiles;
 import zabra.storage.ExclusionFile;
 import zabra.storage.MembershipFiles;
+import zabra.storage.ReplacedData;
 import zabra.storage.SnapshotReader;
 import zabra.storage.Snapshots;
 
@@ -35,7 +36,8 @@ public record Install(Disk snapshots, Disk logs) {
                 continue;
             }
             try (DiskFile from = saved.openForRead(name);
-                    DiskFile to = (name.startsWith("log.") ? logs : snapshots).open(name)) {
+                    DiskFile to =
+                            (ReplacedData.belongsToLogs(name) ? logs : snapshots).open(name)) {
                 InputStream bytes = DiskFileStreams.input(from);
                 bytes.transferTo(DiskFileStreams.output(to));
                 to.sync();

@@ -77,6 +77,14 @@ final class LinkedFiles {
                 .toList();
     }
 
+    /** Whether a file, with or without the prefix of a link, is in the directory of the logs. */
+    static boolean belongsToLogs(String name) {
+        Matcher link = NAME.matcher(name);
+        return link.matches()
+                ? link.group(2).equals(TAIL) || StorageNames.looksLikeLog(link.group(2))
+                : StorageNames.looksLikeLog(name);
+    }
+
     long number() {
         return number;
     }
@@ -175,7 +183,9 @@ final class LinkedFiles {
             }
         }
         syncDirectories();
-        release();
+        // Only the list says where the tail belongs.
+        snapshots.rename(prefix + LIST, damaged + LIST);
+        snapshots.syncDirectory();
         return damaged;
     }
 

@@ -86,6 +86,11 @@ public final class ReplacedData {
         return false;
     }
 
+    /** Whether a log, or a file of an unfinished copy, belongs into the directory of the logs. */
+    public static boolean belongsToLogs(String name) {
+        return LinkedFiles.belongsToLogs(name);
+    }
+
     /**
      * Saves the data, unless it has no transaction. The log must not be written meanwhile. If this
      * method throws, the caller must leave the data as it is. Call {@link #finishLater} after the
@@ -100,7 +105,7 @@ public final class ReplacedData {
         String failed = why + ", but the server cannot save its data first: ";
         try {
             // The removal could shorten a log that the earlier copy needs.
-            finish();
+            finishOrSetAside();
             if (isEmpty()) {
                 return;
             }
@@ -116,15 +121,20 @@ public final class ReplacedData {
         }
     }
 
-    /** Writes the unfinished copy in the background, also that of an earlier process. */
+    /**
+     * Writes the unfinished copy in the background, also that of an earlier process. After a
+     * failure the links stay, because a volume may only be full or unmounted.
+     */
     public void finishLater() {
         background.execute(() -> {
             try {
                 finish();
-            } catch (IOException e) {
+            } catch (IOException | StorageException e) {
                 warnings.accept(
                         "The server cannot finish a saved copy: "
-                                + e.getMessage()
+                                + (e instanceof StorageException bad
+                                        ? bad.problem()
+                                        : e.getMessage())
                                 + ". The data stays in the files "
                                 + snapshots.describe("replacing-*")
                                 + ". Free space or repair the disk, and restart the server");
@@ -134,33 +144,35 @@ public final class ReplacedData {
 
     private synchronized void finish() throws IOException {
         for (long number : LinkedFiles.numbers(snapshots)) {
+            finish(new LinkedFiles(snapshots, logs, number));
+        }
+    }
+
+    private void finishOrSetAside() throws IOException {
+        for (long number : LinkedFiles.numbers(snapshots)) {
             LinkedFiles linked = new LinkedFiles(snapshots, logs, number);
-            if (linked.areNeeded()) {
+            try {
                 finish(linked);
+            } catch (StorageException e) {
+                warnings.accept(
+                        "The server cannot finish a saved copy: "
+                                + e.problem()
+                                + ". Its files are now named "
+                                + linked.keepAsDamaged()
+                                + "*. Check the disk. If the ensemble lacks no data, delete these"
+                                + " files");
             }
-            linked.deleteIfUnused();
         }
     }
 
     private void finish(LinkedFiles linked) throws IOException {
-        try {
-            if (copies(home).stream().noneMatch(copy -> copy.number() == linked.number())) {
-                write(linked.open(), linked.number());
-            }
-        } catch (StorageException e) {
-            warnings.accept(
-                    "The server cannot finish a saved copy: "
-                            + e.problem()
-                            + ". Its files are now named "
-                            + linked.keepAsDamaged()
-                            + "*. Check the disk. If the ensemble lacks no data, delete these"
-                            + " files");
-            return;
+        if (linked.areNeeded()) {
+            // An existing copy with this number may have other data, as after a restore.
+            write(linked.open(), linked.number());
+            deleteSurplus();
+            linked.release();
         }
-        // An earlier process may have ended before the name of the copy was durable.
-        home.syncDirectory();
-        deleteSurplus();
-        linked.release();
+        linked.deleteIfUnused();
     }
 
     private long lastNumber() throws IOException {

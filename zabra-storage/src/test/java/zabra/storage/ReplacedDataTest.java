@@ -148,15 +148,42 @@ class ReplacedDataTest {
     }
 
     @Test
-    void aCopyThatLacksAFileIsNotWrittenAndItsOtherFilesStay() throws IOException {
+    void aStartWithoutTheLogVolumeLeavesTheCopyToALaterStart() throws IOException {
         SimulatedDisk disk = history();
-        ReplacedData replaced = removeWithoutCopy(Removal.INSTALL, disk, disk);
-        disk.delete("replacing-1.log.6");
+        ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, disk);
+        new ReplacedData(disk, new SimulatedDisk("empty"), disk, warnings::add, Runnable::run)
+                .finishLater();
+        assertThat(warnings.getLast()).contains("replacing-1.log.1 is missing");
+
         replaced.finishLater();
-        assertThat(warnings.getLast()).contains("replacing-1.log.6 is missing", "damaged-1.*");
+        assertThat(firstCopy(disk)).isEqualTo(WHOLE);
+    }
+
+    @Test
+    void theNextRemovalSetsACopyAsideThatLacksAFile() throws IOException {
+        SimulatedDisk disk = history();
+        ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, disk);
+        disk.delete("replacing-1.log.1");
+        replaced.save("Again", Optional.empty());
+        assertThat(warnings.getLast()).contains("replacing-1.log.1 is missing", "damaged-1.*");
         assertThat(ReplacedData.copies(disk)).isEmpty();
-        assertThat(DamagedData.files(disk, disk)).contains("damaged-1.snapshot.5");
-        assertThat(ReplacedData.isUnfinished(disk)).isFalse();
+        // Only the list says where the tail belongs.
+        assertThat(DamagedData.files(disk, disk))
+                .contains("damaged-1.snapshot.5", "damaged-1.tail", "damaged-1.list");
+    }
+
+    /** Release 0.5.0 does not know the links, and a restore moves them away. */
+    @Test
+    void anotherCopyWithTheSameNumberDoesNotCountForTheLinks() throws IOException {
+        SimulatedDisk home = new SimulatedDisk("home");
+        ReplacedData unfinished = removeWithoutCopy(Removal.INSTALL, history(), home);
+        SimulatedDisk later = new SimulatedDisk();
+        files(later).write(Histories.state(3, 1, 10));
+        remove(Removal.INSTALL, later, home);
+
+        unfinished.finishLater();
+        assertThat(ReplacedData.copies(home)).hasSize(2);
+        assertThat(firstCopy(home)).isEqualTo(WHOLE);
     }
 
     @ParameterizedTest
