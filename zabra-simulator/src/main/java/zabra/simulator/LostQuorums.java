@@ -157,7 +157,9 @@ final class LostQuorums {
             }
             long waited = world.time().nowMillis() - begin;
             if (waited > rounds * TIMEOUTS * timeoutMillis + options.tickMillis() + WORK_MILLIS) {
-                if (quorum.stream().noneMatch(each -> awaitsUnknownServer(each, quorum))) {
+                // A single such server must leave when the rest of the quorum asks for it.
+                if (quorum.stream().filter(each -> awaitsUnknownServer(each, quorum)).count()
+                        < Math.min(2, quorum.size())) {
                     throw new Violation(
                             rule, names(quorum) + " took no write for " + waited + " ms");
                 }

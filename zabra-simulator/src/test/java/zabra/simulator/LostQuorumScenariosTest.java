@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.quorum.QuorumMessage;
@@ -182,6 +183,24 @@ final class LostQuorumScenariosTest {
         assertWritesBeforeSyncLimit(client);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {600_000, 1_500_000})
+    void theElectionsEndAlthoughARoundTripTakesSeveralFailoverTimeouts(long delayMicros) {
+        start(MemberOptions.DEFAULT);
+        for (Machine to : List.of(first, second)) {
+            String from = (to == first ? second : first).name();
+            ensemble.network().delayPort(from, to.name() + ":3888", delayMicros);
+            ensemble.network().delayPort(from, Ensembles.quorumPort(to), delayMicros);
+        }
+        leader.kill();
+        ensemble.run(35_000);
+        long epoch = first.currentEpoch();
+        ensemble.run(15_000);
+
+        assertThat(List.of(first, second)).allMatch(Machine::isServing);
+        assertThat(first.currentEpoch()).isEqualTo(epoch);
+    }
+
     private void swallow(Machine from, String port) {
         ensemble.network().blockPort(from.name(), port);
         ensemble.network().mendAll();
@@ -218,6 +237,46 @@ final class LostQuorumScenariosTest {
         ensemble.start(first);
 
         assertWritesBeforeSyncLimit(client);
+    }
+
+    @Test
+    void aStallOfTwoDisksCausesNoElection() {
+        start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(leader);
+        long epoch = leader.currentEpoch();
+        leader.hangDisk(8_000_000);
+        second.hangDisk(8_000_000);
+
+        ensemble.complete(client.create("/a"));
+
+        assertThat(first.currentEpoch()).isEqualTo(epoch);
+    }
+
+    @Test
+    void aReturningVoterJoinsWithoutAnElectionWhileTheFollowersDiskHangs() {
+        start(MemberOptions.DEFAULT);
+        assertJoinsWithoutAnElection(second);
+    }
+
+    @Test
+    void aReturningVoterJoinsWithoutAnElectionWhileTheLeadersDiskHangs() {
+        start(MemberOptions.DEFAULT);
+        assertJoinsWithoutAnElection(leader);
+    }
+
+    private void assertJoinsWithoutAnElection(Machine hanging) {
+        ScriptedClient client = ensemble.connect(hanging == leader ? second : leader);
+        long epoch = leader.currentEpoch();
+        first.kill();
+        hanging.hangDisk(8_000_000);
+        Operation write = client.create("/a");
+        ensemble.run(7 * ScriptedEnsemble.FAILOVER_MILLIS);
+
+        ensemble.start(first);
+        ensemble.run(START_MILLIS + 2 * ScriptedEnsemble.FAILOVER_MILLIS);
+
+        assertThat(write.isOk()).isTrue();
+        assertThat(first.currentEpoch()).isEqualTo(epoch);
     }
 
     @Test

@@ -42,6 +42,9 @@ final class LeaderWatch {
     private long confirmedAt;
     private long delayedUntil = Long.MIN_VALUE;
 
+    /** Since when a quorum has lost the leader whose disk hangs. */
+    private long agreedSince;
+
     LeaderWatch(PhaseContext member, long leader, long epoch) {
         this.member = member;
         this.leader = leader;
@@ -134,8 +137,11 @@ final class LeaderWatch {
                 && vote.query()
                 && vote.state() == PeerState.LEADING
                 && vote.peerEpoch() == epoch) {
-            // The disk of the leader hangs, and the leader can commit nothing.
-            stuckUntil = member.now() + reportMillis();
+            // The disk of the leader hangs. Another leader helps only if this disk works.
+            if (member.history().isDurable()) {
+                agreedSince = isStuck() ? agreedSince : pace.running();
+                stuckUntil = member.now() + reportMillis();
+            }
             return;
         }
         boolean lost =
@@ -153,7 +159,10 @@ final class LeaderWatch {
         if (!failover.isOn() || suspectedAt() > member.now()) {
             return;
         }
-        if (reports.areQuorum(reportMillis())) {
+        boolean agreed = reports.areQuorum(reportMillis());
+        agreedSince = agreed ? agreedSince : pace.running();
+        // A returning voter first gets the time to join a leader whose disk hangs.
+        if (agreed && (!isStuck() || pace.running() - agreedSince >= failover.timeoutMillis())) {
             depose();
         } else if (nextQuery <= member.now()) {
             nextQuery = member.now() + failover.intervalMillis();

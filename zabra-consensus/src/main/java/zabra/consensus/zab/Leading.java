@@ -517,7 +517,7 @@ final class Leading implements Phase, Leader {
                     && (!waiting.isEmpty() || synchronizer.waitsForCommit())
                     && (broadcast.unansweredMillis() >= failover.timeoutMillis()
                             || waiting.hasDeadLink()
-                            || !learners.canCommit())
+                            || (!learners.canCommit() && !mayStillJoin()))
                     && waiting.areNeeded(true);
         }
         // If voters have deserted, giveUp ends this phase, because it may also have to withdraw.
@@ -526,6 +526,12 @@ final class Leading implements Phase, Leader {
                 && desertedAt() == NEVER
                 && waiting.waitedMillis() >= failover.startTimeoutMillis()
                 && waiting.areNeeded(false);
+    }
+
+    /** A follower whose disk hangs still names this leader, so a returning voter can join. */
+    private boolean mayStillJoin() {
+        return !synchronizer.waitsForCommit()
+                && waiting.waitedMillis() < member.failover().timeoutMillis();
     }
 
     private void electWithWaitingVoters() {

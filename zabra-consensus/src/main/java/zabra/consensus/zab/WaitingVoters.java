@@ -74,9 +74,10 @@ final class WaitingVoters {
         }
     }
 
+    /** Until UPTODATE arrives, a follower queries without any suspicion, and answers no ping. */
     private boolean isServing(long voter) {
         LearnerState learner = learners.introducedAs(voter);
-        return learner != null && learner.isServing();
+        return learner != null && learner.isServing() && learner.answeredRound() > 0;
     }
 
     /** Whether the sender follows this server, or has cast the vote that has elected it. */

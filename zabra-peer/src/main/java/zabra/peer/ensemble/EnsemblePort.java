@@ -25,7 +25,7 @@ public interface EnsemblePort {
 
     /**
      * All members answer queries. So an election connection is dead if a query on it has no answer
-     * for this long; 0 if a member may answer none.
+     * for this long; 0 if a member may answer none. Called with each lease.
      */
     default void expectAnswersWithin(long millis) {}
 

@@ -61,8 +61,10 @@ final class ElectionConnection {
     /** The time of the oldest query on the open connection without an answer. */
     private OptionalLong queriedNanos = OptionalLong.empty();
 
-    /** The connections that were given up for a query since the server was last heard. */
+    /** The connections that were given up for a query since a leader has last worked. */
     private int failedQueries;
+
+    private long renewals;
 
     /** Its last vote had the form of before ZooKeeper 3.5. */
     private boolean isOld;
@@ -161,11 +163,15 @@ final class ElectionConnection {
         return asking && !another && now - askedNanos >= most;
     }
 
-    /** The same sooner, for a query. The server may be frozen, so each attempt gets more time. */
+    /** The same sooner, for a query. The network may be slow, so each attempt gets more time. */
     private boolean isQueryUnanswered(Notification next) {
         long now = port.loop().nanos();
         if (!next.query() || port.queryMillis() == 0) {
             return false;
+        }
+        if (renewals != port.renewals()) {
+            renewals = port.renewals();
+            failedQueries = 0;
         }
         if (queriedNanos.isEmpty()) {
             queriedNanos = OptionalLong.of(now);
@@ -176,11 +182,6 @@ final class ElectionConnection {
         }
         failedQueries = Math.min(failedQueries + 1, Byte.SIZE);
         return true;
-    }
-
-    private void heard() {
-        queriedNanos = OptionalLong.empty();
-        failedQueries = 0;
     }
 
     /** The host at the other end of the open connection; empty if there is none. */
@@ -238,7 +239,7 @@ final class ElectionConnection {
     void received(Wire wire, Notification notification) {
         if (wire.equals(open) && !port.isStopped()) {
             asking = false;
-            heard();
+            queriedNanos = OptionalLong.empty();
             // Not before: a proxy accepts a connection also where no server is.
             redialMillis = port.options().redialMinMillis();
             noteVersion(notification);
@@ -248,7 +249,7 @@ final class ElectionConnection {
 
     void received(Wire wire, LeaseMessage message) {
         if (wire.equals(open) && !port.isStopped()) {
-            heard();
+            queriedNanos = OptionalLong.empty();
             port.leaseMessage(sid, message);
         }
     }

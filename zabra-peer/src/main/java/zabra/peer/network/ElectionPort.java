@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Member;
 import zabra.peer.ensemble.Contact;
@@ -31,6 +32,7 @@ final class ElectionPort {
     private final TreeMap<Long, ElectionConnection> bySid = new TreeMap<>();
     private boolean stopped;
     private volatile long queryMillis;
+    private final AtomicLong renewals = new AtomicLong();
 
     ElectionPort(
             ServerConnections connections,
@@ -69,6 +71,12 @@ final class ElectionPort {
     /** See {@link zabra.peer.ensemble.EnsemblePort#expectAnswersWithin}. Any thread. */
     void setQueryMillis(long millis) {
         queryMillis = millis;
+        renewals.incrementAndGet();
+    }
+
+    /** Grows while a leader works, because each lease sets the time for a query. */
+    long renewals() {
+        return renewals.get();
     }
 
     long queryMillis() {
