@@ -293,12 +293,12 @@ final class LinkedFiles {
 
         @Override
         public void write(long position, byte[] source, int offset, int length) {
-            throw new UnsupportedOperationException();
+            throw new UnsupportedOperationException("the links are only for reading");
         }
 
         @Override
         public void truncate(long size) {
-            throw new UnsupportedOperationException();
+            throw new UnsupportedOperationException("the links are only for reading");
         }
 
         @Override
