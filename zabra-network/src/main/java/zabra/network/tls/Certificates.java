@@ -32,6 +32,11 @@ public final class Certificates implements AutoCloseable {
 
     private static final Duration BETWEEN_WARNINGS = Duration.ofDays(1);
 
+    /**
+     * Leaves time for a look and a trial. An expired certificate would shut out the clients, too.
+     */
+    private static final Duration NO_TRIAL_BEFORE_END = Duration.ofSeconds(30);
+
     private final InstantSource clock;
     private final PeriodicTask timer = new PeriodicTask("zabra-certificates");
     private final Map<TlsOptions, Followed> all = new LinkedHashMap<>();
@@ -188,7 +193,7 @@ public final class Certificates implements AutoCloseable {
             }
         }
         failed =
-                own == null || own.port.offer == null
+                own == null || own.port.offer == null || isAboutToEnd(own.port)
                         ? null
                         : own.trial
                                 .obstacle(own.port.context, own.port.offer.context)
@@ -210,6 +215,13 @@ public final class Certificates implements AutoCloseable {
         wrong.stream().filter(each -> !complaints.contains(each)).forEach(LOG::error);
         complaints = wrong;
         warnOfExpiry();
+    }
+
+    private boolean isAboutToEnd(Followed port) {
+        return port.first()
+                .getNotAfter()
+                .toInstant()
+                .isBefore(clock.instant().plus(NO_TRIAL_BEFORE_END));
     }
 
     private static String keepsOldFiles(Followed port, String why) {

@@ -2,8 +2,10 @@ package zabra.network.tls;
 
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /** The certificate that the other side of a connection has proved to be its own. Thread-safe. */
@@ -31,6 +33,18 @@ public final class ShownCertificate {
 
     public X509Certificate certificate() {
         return chain[0];
+    }
+
+    /** The certificate of the chain that ends first. The end of a root ends no trust. */
+    public X509Certificate firstToEnd() {
+        return Stream.concat(
+                        Stream.of(chain[0]),
+                        Stream.of(chain)
+                                .filter(each ->
+                                        !each.getIssuerX500Principal()
+                                                .equals(each.getSubjectX500Principal())))
+                .min(Comparator.comparing(X509Certificate::getNotAfter))
+                .orElseThrow();
     }
 
     /**

@@ -2,11 +2,13 @@ package zabra.network.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +49,43 @@ final class CertificatesTest {
             certificates.look();
             assertThat(subject(certificates, options)).isEqualTo("CN=second");
         }
+    }
+
+    @Test
+    void aFailedTrialDoesNotKeepACertificateUntilItsEnd() throws Exception {
+        TestStores stores = new TestStores(directory);
+        TlsOptions options = TestStores.options(stores.write(stores.issue("CN=first", LATER)), "");
+        Instant[] now = {LATER.minusSeconds(60)};
+        try (Certificates certificates = new Certificates(List.of(options), () -> now[0])) {
+            certificates.tryFirst(options, (_, _) -> Optional.of("server 3 would refuse them"));
+            stores.write(stores.issue("CN=second", LATER.plus(Duration.ofDays(90))));
+            certificates.look();
+            assertThat(subject(certificates, options)).isEqualTo("CN=first");
+
+            now[0] = LATER.minusSeconds(20);
+            certificates.look();
+            assertThat(subject(certificates, options)).isEqualTo("CN=second");
+        }
+    }
+
+    @Test
+    void aClientsCertificateEndsWithTheAuthorityAboveIt() throws Exception {
+        TestStores stores = new TestStores(directory);
+        TlsContext port =
+                TlsContext.read(
+                        TestStores.mutual(
+                                stores.write(stores.issue("CN=server", LATER)),
+                                stores.write("ca.pem", stores.authority().getCertificatePEM()),
+                                NameRules.UNCHECKED));
+        X509Bundle between =
+                stores.certificate("CN=between")
+                        .setIsCertificateAuthority(true)
+                        .notAfter(LATER)
+                        .buildIssuedBy(stores.authority());
+        X509Bundle client = stores.certificate("CN=client").buildIssuedBy(between);
+
+        assertThat(new ShownCertificate(client.getCertificatePath(), port, () -> port).firstToEnd())
+                .isEqualTo(between.getCertificate());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import zabra.network.client.ClientListener;
 import zabra.network.client.Credentials;
 import zabra.network.tls.Certificates;
+import zabra.network.tls.ShownCertificate;
 import zabra.peer.connection.ClientConnection;
 
 /**
@@ -43,13 +44,14 @@ public final class ClientCapacity implements ClientListener.Observer {
     public void opened(ClientConnection connection) {
         ClientListener.credentials(connection)
                 .flatMap(Credentials::certificate)
-                .ifPresent(shown -> {
+                .map(ShownCertificate::firstToEnd)
+                .ifPresent(certificate -> {
                     Place place =
                             new Place(
-                                    CertificateCapacity.warningTime(shown.certificate()),
+                                    CertificateCapacity.warningTime(certificate),
                                     numbers.incrementAndGet());
                     places.put(connection, place);
-                    byWarning.put(place, new Certified(connection, shown.certificate()));
+                    byWarning.put(place, new Certified(connection, certificate));
                 });
     }
 
