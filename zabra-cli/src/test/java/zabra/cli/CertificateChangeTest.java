@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
+import zabra.tools.certificates.CertificateDirectory;
+import zabra.tools.certificates.Holder;
 import zabra.tools.connect.ClientSettings;
 
 /** Running servers get new certificate files. Each has its own copy, as on its own machine. */
@@ -25,12 +29,12 @@ final class CertificateChangeTest {
     private ReloadSite site;
 
     @BeforeEach
-    void start() throws Exception {
+    void install() throws Exception {
         site = new ReloadSite(home, 3);
         for (int sid = 1; sid <= 3; sid++) {
             give(sid);
         }
-        site.start(
+        site.set(
                 "tls.certificate=HOME/tlsSID/tls.crt tls.key=HOME/tlsSID/tls.key"
                         + " tls.authority=HOME/tlsSID/ca.crt client.portUnification=true"
                         + " failover.timeoutMs=15000");
@@ -92,6 +96,7 @@ final class CertificateChangeTest {
 
     @Test
     void aServerKeepsItsFilesUntilAllCanWorkWithTheNewOnes() throws Exception {
+        site.start("");
         String old = authorityOf(2);
         try (ZabraClient forgotten = site.connectWithTls()) {
             forgotten.sync("/").await();
@@ -115,12 +120,40 @@ final class CertificateChangeTest {
 
     @Test
     void aClientsCertificateIsNoServers() throws Exception {
+        site.start("");
         give(2, "alice");
         awaitStatus("is for [client.invalid], not for 127.0.0.1");
     }
 
+    /** The others accept such a certificate from a caller, but cannot call its server. */
+    @Test
+    void norIsItWithoutTheCheckOfNames() throws Exception {
+        site.start("ssl.quorum.hostnameVerification=false");
+        give(2, "alice");
+        assertThat(awaitStatus("would refuse the new certificate")).contains("restart-fails");
+    }
+
+    @Test
+    void aServerDoesNotGoAheadOfServersThatWillNotFollow() throws Exception {
+        site.start("");
+        certificates("--authority=add");
+        certificates("--authority=switch");
+        CertificateDirectory files = new CertificateDirectory(home.resolve("certs"), Instant.now());
+        for (int sid : List.of(2, 3)) {
+            files.issue(
+                    new Holder("other" + sid, List.of("elsewhere")), Duration.ofDays(99), false);
+            give(sid, "other" + sid);
+        }
+        awaitStatus("CN=other2 is for [elsewhere]");
+        awaitStatus("CN=other3 is for [elsewhere]");
+
+        give(1);
+        awaitStatus("would cut it off from server 2 and server 3");
+    }
+
     @Test
     void onlyAnAdministratorSeesWhoseCertificateEnds() throws Exception {
+        site.start("");
         try (ZabraClient client = site.connectWithTls()) {
             client.sync("/").await();
             assertThat(awaitStatus("No limit")).doesNotContain("capacity-client");

@@ -27,6 +27,8 @@ import zabra.server.survey.Survey;
  * #obstacle} and {@link #filesTaken}.
  */
 public final class CertificateTrial implements Certificates.Trial {
+    private static final String REFUSED = "the other servers would refuse the new certificate. ";
+
     private final PresentSettings present;
     private final EnsembleMember member;
     private final QuorumStatus status;
@@ -67,15 +69,25 @@ public final class CertificateTrial implements Certificates.Trial {
 
     @Override
     public Optional<String> obstacle(TlsContext now, TlsContext next) {
-        if (tls().options().names().called() && now.nameFaults(ensemble().ownHosts()).isEmpty()) {
-            Optional<String> fault = next.nameFaults(ensemble().ownHosts()).stream().findFirst();
-            if (fault.isPresent()) {
-                return Optional.of(
-                        "the other servers would refuse the new certificate. " + fault.get());
-            }
-        }
         Set<Long> others = new TreeSet<>(status.membership().members().keySet());
         others.remove(status.self().sid());
+        return newNameFault(now, next)
+                .map(REFUSED::concat)
+                .or(() -> lostLinks(others, now, next))
+                // A probe shows the certificate only as a caller's, but the others call, too.
+                .or(() ->
+                        next.trustFault()
+                                .filter(_ -> !others.isEmpty() && now.trustFault().isEmpty())
+                                .map(REFUSED::concat));
+    }
+
+    private Optional<String> newNameFault(TlsContext now, TlsContext next) {
+        return tls().options().names().called() && now.nameFaults(ensemble().ownHosts()).isEmpty()
+                ? next.nameFaults(ensemble().ownHosts()).stream().findFirst()
+                : Optional.empty();
+    }
+
+    private Optional<String> lostLinks(Set<Long> others, TlsContext now, TlsContext next) {
         Map<Long, String> problems = Survey.askEach(others, sid -> probe(sid, next));
         problems.values().removeIf(String::isEmpty);
         // A member that is down, or that refuses the present files too, is no reason to keep them.
@@ -125,9 +137,10 @@ public final class CertificateTrial implements Certificates.Trial {
 
     /** See {@link Reload.Proof}. */
     Optional<String> waitingAuthorities() {
+        TlsContext now = certificates.of(tls().options()).get();
         return certificates
                 .waiting(tls().options())
-                .filter(next -> next.trustFault().isEmpty())
+                .filter(next -> next.trustFault().isEmpty() && newNameFault(now, next).isEmpty())
                 .map(next ->
                         UUID.nameUUIDFromBytes(
                                         next.authorities().stream()
