@@ -130,6 +130,28 @@ final class CertificatesCommandTest {
     }
 
     @Test
+    void aMissingNextKeyDoesNotPassForASwitch() throws Exception {
+        run("");
+        again("--authority=add");
+        Path away = Files.move(home.resolve("certs/ca.next.key"), home.resolve("away"));
+
+        assertThat(again("--authority=switch").err()).contains("ca.next.key is missing");
+        assertThat(again("--authority=remove").err()).contains("is --authority switch");
+
+        Files.move(away, home.resolve("certs/ca.next.key"));
+        assertThat(again("--authority=switch").out()).containsPattern("renewed .*server");
+    }
+
+    @Test
+    void aLaterRunInventsNoServer() throws Exception {
+        run("server.1=zk1:2888:3888");
+        Files.move(home.resolve("certs/server-1"), home.resolve("zk1"));
+
+        assertThat(again("--client=bob").out()).containsPattern("created .*bob");
+        assertThat(home.resolve("certs/server")).doesNotExist();
+    }
+
+    @Test
     void anAuthorityWithoutItsKeyIsNotReplaced() throws IOException {
         assertThat(run("").code()).isZero();
         Files.delete(home.resolve("certs/ca.key"));

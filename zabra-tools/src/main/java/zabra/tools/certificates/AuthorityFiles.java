@@ -12,9 +12,9 @@ import java.util.Optional;
 import zabra.storage.DurableFiles;
 
 /**
- * The authorities of a directory. {@code ca.crt} has all that are trusted, and {@code ca.key} says
- * which of them signs. {@code ca.next.key} is the key of an authority that does not sign yet. Each
- * {@link AuthorityStep} takes effect with the replacement of one file.
+ * The authorities of a directory. {@code ca.crt} has all that are trusted, the old one first, and
+ * {@code ca.key} says which of them signs. {@code ca.next.key} is the key of an authority that does
+ * not sign yet. Each {@link AuthorityStep} takes effect with the replacement of one file.
  */
 final class AuthorityFiles {
     private final Path certificates;
@@ -64,7 +64,10 @@ final class AuthorityFiles {
         if (trusted.size() == 1) {
             return Optional.empty();
         }
-        return Optional.of(Files.exists(nextKey) ? AuthorityStep.ADD : AuthorityStep.SWITCH);
+        return Optional.of(
+                signer.certificate().equals(trusted.getFirst())
+                        ? AuthorityStep.ADD
+                        : AuthorityStep.SWITCH);
     }
 
     void signAgain() throws IOException, GeneralSecurityException {
@@ -83,6 +86,14 @@ final class AuthorityFiles {
     }
 
     void switchToNext() throws IOException, GeneralSecurityException {
+        if (!Files.exists(nextKey)) {
+            throw new IOException(
+                    nextKey
+                            + " is missing. Put that key back. If it is lost, remove all but the"
+                            + " first certificate from "
+                            + certificates
+                            + ", and begin again with --authority add");
+        }
         signer = authorityOf(nextKey, trusted);
         DurableFiles.rename(nextKey, key);
     }

@@ -65,7 +65,7 @@ public record Holder(String name, List<String> hosts) {
         known.stream()
                 .filter(holder -> !holder.hosts.isEmpty())
                 .forEach(server -> hosts.put(server.name, new LinkedHashSet<>(server.hosts)));
-        return withAliases(hosts, more);
+        return hosts.isEmpty() && more.isEmpty() ? List.of() : withAliases(hosts, more);
     }
 
     private static List<Holder> withAliases(Map<String, Set<String>> hosts, List<String> more)
