@@ -166,6 +166,18 @@ final class EnvironmentFilesTest {
         assertThat(home.resolve("logs")).doesNotExist();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void norThoseInTheVariablesThatTheJvmReads(String variable) throws Exception {
+        write("jre/bin/java", "#!/bin/sh\necho \"java $" + variable + "\"");
+        write(
+                "conf/java.env",
+                "export " + variable + "='-Dcom.sun.management.jmxremote.port=9010 -Da=b'");
+        assertThat(javaCommand("bin/zkServer.sh reload")).isEqualTo("java -Da=b");
+        assertThat(javaCommand(CHECK)).contains("-Da=b").doesNotContain("9010");
+        assertThat(javaCommand(START)).contains("9010");
+    }
+
     @Test
     void aLogbackFileGetsZooKeepersProperties() throws Exception {
         write("conf/java.env", "ZOO_LOG_DIR=$PWD/'my logs' ZOO_LOG_FILE=zk.log");
