@@ -130,7 +130,9 @@ public final class EnsembleMember {
     public void change(
             QuorumPortsConfig ports, Optional<QuorumLogins> logins, List<Member> futureMembers) {
         network.change(ports.tls(), withHosts(logins));
-        network.admitFutureMembers(futureMembers);
+        if (ports.listedOnly()) {
+            network.admitFutureMembers(futureMembers);
+        }
         network.admitOnlyListed(ports.listedOnly());
     }
 

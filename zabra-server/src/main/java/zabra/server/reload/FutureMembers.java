@@ -38,6 +38,7 @@ final class FutureMembers {
         return Stream.concat(
                         added(before, after).map(server -> "the admission of " + name(server)),
                         added(after, before)
+                                .filter(_ -> LinkModes.of(after.config()).listedOnly())
                                 .map(server -> "the end of the admission of " + name(server)))
                 .map(KeyChange::applied)
                 .toList();

@@ -71,7 +71,7 @@ public record Assessment(
 
     /**
      * @param members empty for a standalone server, and if they are unknown
-     * @param servers one for each member, and for each other server that was asked
+     * @param answers one for each member, and for each other server that was asked
      * @param accepted ids of findings, beside those that the servers accept
      */
     public static Assessment of(
