@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
+import zabra.server.ServerEnvironment;
+import zabra.tools.certificates.AuthorityStep;
 import zabra.tools.certificates.CertificateDirectory;
 import zabra.tools.certificates.Holder;
 import zabra.tools.connect.ClientSettings;
@@ -119,6 +122,35 @@ final class CertificateChangeTest {
     }
 
     @Test
+    void aForgottenClientIsNamedAlsoAfterItHasConnectedAgain() throws Exception {
+        // Authorities have their times in whole seconds.
+        new CertificateDirectory(home.resolve("certs"), Instant.now().plusSeconds(1))
+                .take(AuthorityStep.ADD);
+        SSLContext forgotten =
+                ClientSettings.read(home.resolve("certs/alice"), null).tls().orElseThrow();
+        certificates("--authority=switch");
+        for (int sid : List.of(1, 2, 3)) {
+            give(sid);
+        }
+        site.start(ServerEnvironment.system());
+
+        try (ZabraClient renewed = site.connectWithTls()) {
+            renewed.sync("/").await();
+            assertThat(capacity()).doesNotContain("old authority");
+        }
+        try (ZabraClient client =
+                ZabraClient.to(site.servers.address(1)).tls(forgotten).connect()) {
+            client.sync("/").await();
+            awaitStatus("capacity-client-refused");
+            assertThat(capacity()).contains("CN=alice is from the old authority");
+        }
+    }
+
+    private String capacity() {
+        return site.servers.runLocally("top --view capacity --once").out();
+    }
+
+    @Test
     void aClientsCertificateIsNoServers() throws Exception {
         site.start("");
         give(2, "alice");
@@ -163,8 +195,7 @@ final class CertificateChangeTest {
             client.sync("/").await();
             assertThat(awaitStatus("The certificate of a connected client ends in"))
                     .doesNotContain("alice");
-            assertThat(site.servers.runLocally("top --view capacity --once").out())
-                    .contains("CN=alice");
+            assertThat(capacity()).contains("CN=alice");
         }
         awaitStatus("No limit");
     }

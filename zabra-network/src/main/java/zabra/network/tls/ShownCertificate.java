@@ -62,11 +62,11 @@ public final class ShownCertificate {
         return trusted;
     }
 
-    /**
-     * Whether the other side still has the authority that this server has left since the handshake.
-     */
+    /** Whether the other side still has the authority that this server has left. */
     public boolean hasServersOldAuthority() {
-        return chain[chain.length - 1].getIssuerX500Principal().equals(serversAuthority)
-                && !port.get().ownAuthority().equals(serversAuthority);
+        X500Principal theirs = chain[chain.length - 1].getIssuerX500Principal();
+        TlsContext now = port.get();
+        return now.hasReplaced(theirs)
+                || (theirs.equals(serversAuthority) && !theirs.equals(now.ownAuthority()));
     }
 }

@@ -15,12 +15,15 @@ import java.security.cert.PKIXRevocationChecker;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -53,6 +56,9 @@ public final class TlsContext {
      */
     static final int RESUMPTION_SECONDS = 600;
 
+    /** Begins the name of each authority that {@code zabra certificates} makes. */
+    public static final String GENERATED_AUTHORITY = "CN=Zabra authority ";
+
     private static final char[] NO_PASSWORD = {};
 
     private final TlsOptions options;
@@ -60,6 +66,9 @@ public final class TlsContext {
     private final Direction incoming;
     private final Direction outgoing;
     private final Set<PublicKey> authorities;
+
+    /** When each trusted authority of {@code zabra certificates} has become valid. */
+    private final Map<X500Principal, Instant> generatedAuthorities = new HashMap<>();
 
     /** Empty if the JDK serves incoming connections. */
     private final Optional<BoringSsl> boringSsl;
@@ -86,6 +95,12 @@ public final class TlsContext {
                 Stream.of(incoming.trust.getAcceptedIssuers())
                         .map(X509Certificate::getPublicKey)
                         .collect(Collectors.toUnmodifiableSet());
+        for (X509Certificate authority : incoming.trust.getAcceptedIssuers()) {
+            X500Principal name = authority.getSubjectX500Principal();
+            if (name.getName().startsWith(GENERATED_AUTHORITY)) {
+                generatedAuthorities.put(name, authority.getNotBefore().toInstant());
+            }
+        }
         this.boringSsl =
                 options.provider() == TlsOptions.Provider.BORING_SSL
                         ? boringSsl(options, incoming, nanos)
@@ -301,6 +316,17 @@ public final class TlsContext {
     /** The authority above the certificate that callers see. */
     X500Principal ownAuthority() {
         return incoming.certificates.getLast().getIssuerX500Principal();
+    }
+
+    /**
+     * Whether {@code zabra certificates} has made this trusted authority, and later the server's.
+     * Other authorities may stay side by side for ever, such as one for clients and one for
+     * servers.
+     */
+    boolean hasReplaced(X500Principal authority) {
+        Instant theirs = generatedAuthorities.get(authority);
+        Instant own = generatedAuthorities.get(ownAuthority());
+        return theirs != null && own != null && own.isAfter(theirs);
     }
 
     /** The certificate that this server shows when it connects. */

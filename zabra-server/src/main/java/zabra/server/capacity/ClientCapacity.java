@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,7 @@ import zabra.network.client.Credentials;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.ShownCertificate;
 import zabra.peer.connection.ClientConnection;
+import zabra.tree.acl.ClientCertificate;
 
 /**
  * Knows the connected clients that could not connect again, now or soon. A measurement looks only
@@ -44,14 +46,15 @@ public final class ClientCapacity implements ClientListener.Observer {
     public void opened(ClientConnection connection) {
         ClientListener.credentials(connection)
                 .flatMap(Credentials::certificate)
-                .map(ShownCertificate::firstToEnd)
-                .ifPresent(certificate -> {
+                .ifPresent(shown -> {
+                    X509Certificate certificate = shown.firstToEnd();
                     Place place =
                             new Place(
                                     CertificateCapacity.warningTime(certificate),
                                     numbers.incrementAndGet());
                     places.put(connection, place);
                     byWarning.put(place, new Certified(connection, certificate));
+                    setRefused(connection, authorityProblem(shown));
                 });
     }
 
@@ -65,14 +68,28 @@ public final class ClientCapacity implements ClientListener.Observer {
     }
 
     /**
-     * @param reasons each completes "The session 0x1a at /10.0.0.7:40112, "
+     * @param reason completes "The session 0x1a at /10.0.0.7:40112, "; empty if the client could
+     *     connect again
      */
-    public void setRefused(Map<ClientConnection, String> reasons) {
-        refused.putAll(reasons);
-        // A connection may have closed since the caller has seen it.
-        refused.keySet()
-                .removeIf(each ->
-                        !reasons.containsKey(each) || !listener.connections().contains(each));
+    public void setRefused(ClientConnection connection, Optional<String> reason) {
+        refused.compute(connection, (_, _) -> reason.orElse(null));
+        // The connection may have closed since the caller has seen it.
+        if (!listener.connections().contains(connection)) {
+            refused.remove(connection);
+        }
+    }
+
+    /** A reason for {@link #setRefused}, if the certificate is not from a good authority. */
+    public static Optional<String> authorityProblem(ShownCertificate shown) {
+        if (shown.isTrusted() && !shown.hasServersOldAuthority()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "whose certificate "
+                        + ClientCertificate.of(shown.certificate()).subject()
+                        + (shown.isTrusted()
+                                ? " is from the old authority"
+                                : " has an authority that is no longer trusted"));
     }
 
     /** The clients with a warning, or else the client whose warning comes next. */
@@ -96,6 +113,7 @@ public final class ClientCapacity implements ClientListener.Observer {
             }
         }
         refused.entrySet().stream()
+                .filter(each -> each.getKey().sessionId() != 0)
                 .limit(Usage.CLIENTS_LISTED_MAX)
                 .forEach(each ->
                         all.add(

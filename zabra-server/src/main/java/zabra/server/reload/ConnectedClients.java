@@ -1,7 +1,6 @@
 package zabra.server.reload;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,14 +12,12 @@ import zabra.network.client.ClientListener;
 import zabra.network.client.Credentials;
 import zabra.network.client.RecentClients;
 import zabra.network.sasl.SaslProof;
-import zabra.network.tls.ShownCertificate;
 import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
 import zabra.protocol.Printable;
 import zabra.server.capacity.ClientCapacity;
 import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
-import zabra.tree.acl.ClientCertificate;
 import zabra.tree.acl.SanAuthProvider;
 import zabra.tree.acl.X509AuthProvider;
 
@@ -60,7 +57,6 @@ public final class ConnectedClients {
      */
     public synchronized void review() {
         StartInputs now = present.inputs();
-        Map<ClientConnection, String> refused = new HashMap<>();
         for (ClientConnection connection : listener.connections()) {
             Optional<Credentials> used = ClientListener.credentials(connection);
             if (used.isEmpty()) {
@@ -71,11 +67,10 @@ public final class ConnectedClients {
                         "Disconnecting {}, whose right as an administrator has ended",
                         Printable.line(connection.remoteAddress()));
                 listener.onLane(connection, ClientConnection::closeConnection);
-            } else if (connection.sessionId() != 0) {
-                refusal(connection, used.get(), now).ifPresent(why -> refused.put(connection, why));
+            } else {
+                forecast.setRefused(connection, refusal(connection, used.get(), now));
             }
         }
-        forecast.setRefused(refused);
     }
 
     private boolean losesPrivilege(
@@ -107,16 +102,10 @@ public final class ConnectedClients {
     /** Completes "The session 0x1a at /10.0.0.7:40112, ". */
     private Optional<String> refusal(
             ClientConnection connection, Credentials used, StartInputs settings) {
-        if (hasLostAuthority(used)) {
-            return used.certificate()
-                    .map(shown ->
-                            "whose certificate "
-                                    + ClientCertificate.of(shown.certificate()).subject()
-                                    + " has an authority that is no longer trusted");
-        }
-        if (used.certificate().filter(ShownCertificate::hasServersOldAuthority).isPresent()) {
-            return Optional.of(
-                    "which has the old authority, and may not trust this server's new one");
+        Optional<String> authority = used.certificate().flatMap(ClientCapacity::authorityProblem);
+        // A client without a session has had no time to log in.
+        if (authority.isPresent() || connection.sessionId() == 0) {
+            return authority;
         }
         if (used.port() != listener.port() && used.port() != listener.securePort()) {
             return Optional.of("whose port " + used.port() + " has moved");

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import zabra.network.tls.TlsContext;
 
 /** Signs certificates with P-256 keys, as RFC 5280 describes them. It touches no file. */
 record Authority(X509Certificate certificate, PrivateKey key) {
@@ -56,7 +57,8 @@ record Authority(X509Certificate certificate, PrivateKey key) {
         // Two authorities in one trust store need different names.
         X500Principal name =
                 new X500Principal(
-                        "CN=Zabra authority " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
+                        TlsContext.GENERATED_AUTHORITY
+                                + HexFormat.of().toHexDigits(RANDOM.nextInt()));
         return selfSigned(
                 name,
                 keys,
