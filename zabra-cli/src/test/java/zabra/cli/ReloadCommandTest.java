@@ -178,6 +178,7 @@ final class ReloadCommandTest {
                 site.reload(
                         "status.accept=backup-non,tls-off 4lw.commands.whitelist=mtnr,ruok,safe",
                         "--yes");
+        assertExit(0, run, "will be able to send these four-letter words: safe.");
         assertExit(0, run, "\"backup-non\" is not", "\"mtnr\" is not");
         assertThat(run.out().lines()).filteredOn(line -> line.contains("warning")).hasSize(2);
     }

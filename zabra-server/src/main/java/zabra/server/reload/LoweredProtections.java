@@ -70,6 +70,7 @@ final class LoweredProtections {
                 "load.administrators names a new administrator.");
         List<String> words =
                 after.words().whitelist().stream()
+                        .filter(UnknownEntries::isWord)
                         .filter(word ->
                                 !before.words().allows(word) && !HARMLESS_WORDS.contains(word))
                         .sorted()

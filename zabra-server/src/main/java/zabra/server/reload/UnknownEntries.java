@@ -28,7 +28,7 @@ final class UnknownEntries {
                 .toList();
     }
 
-    private static boolean isWord(String text) {
+    static boolean isWord(String text) {
         return text.equals("*")
                 || FourLetterWords.exists(text)
                 || Stream.of(OwnWord.values()).anyMatch(word -> word.text().equals(text));
