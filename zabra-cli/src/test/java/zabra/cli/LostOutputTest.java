@@ -43,19 +43,8 @@ final class LostOutputTest {
     /** A pipe is closed at once. The shell waits for that, before it starts the command. */
     private static Run run(Redirect output, String... arguments)
             throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        "read -r line; exec \"$@\"",
-                        "sh",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName());
-        builder.command().addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "read -r line; exec \"$@\"", "sh");
+        builder.command().addAll(Run.process(arguments));
         // The system translates its errors, if it has this language.
         builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "fr"));
         Process process = builder.redirectOutput(output).start();

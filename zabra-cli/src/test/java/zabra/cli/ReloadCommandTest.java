@@ -8,6 +8,8 @@ import static zabra.cli.ReloadSite.PROVES;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -319,6 +321,28 @@ final class ReloadCommandTest {
         assertExit(1, site.reload("", "--all"), "Server 2 has changed nothing", "without --all");
         assertExit(0, site.reload("4lw.commands.whitelist=ruok"));
         assertThat(site.servers.ask(1, "ruok")).isEqualTo("imok");
+    }
+
+    @Test
+    void allSaysWhoHasReloadedIfItIsStoppedAtAFrozenMember() throws Exception {
+        start(3, "");
+        site.servers.stop(2);
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket frozen = new ServerSocket(site.servers.clientPort(2), 0, loopback)) {
+            frozen.setSoTimeout(120_000);
+            Process command =
+                    new ProcessBuilder(
+                                    Run.process("reload", "--all", site.servers.file(1).toString()))
+                            .redirectErrorStream(true)
+                            .start();
+            try (var _ = frozen.accept()) {
+                command.toHandle().destroy();
+                assertThat(command.inputReader().lines().toList().getLast())
+                        .startsWith("Reloaded: ");
+            } finally {
+                command.destroyForcibly();
+            }
+        }
     }
 
     @Test

@@ -2,6 +2,9 @@ package zabra.cli;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** What a command line came to, in this process. */
 record Run(int code, String out, String err) {
@@ -16,5 +19,19 @@ record Run(int code, String out, String err) {
                 Main.execute(
                         new PrintWriter(out, true), new PrintWriter(err, true), terminal, args);
         return new Run(code, out.toString(), err.toString());
+    }
+
+    /** The command line that runs the command in a JVM of its own. */
+    static List<String> process(String... arguments) {
+        return Stream.concat(
+                        Stream.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Main.class.getName()),
+                        Stream.of(arguments))
+                .toList();
     }
 }

@@ -65,16 +65,16 @@ public final class ReloadCommand extends Subcommand {
         if (!all && connection.addresses().size() > 1) {
             throw report.usage("Name one server, or add --all");
         }
-        return connection.administer(client -> {
-            ReloadRun run = new ReloadRun(client, all);
-            int code;
-            try (var _ = new ShutdownHook(() -> interrupt(run))) {
-                code = reload(client, run);
-            }
-            // The search has used the modes of the changed file, so its warnings would mislead.
-            client.forgetMembers();
-            return code;
-        });
+        ReloadRun run = new ReloadRun(all);
+        // The search for the members waits for a slow server, so Ctrl-C is likely then.
+        try (var _ = new ShutdownHook(() -> interrupt(run))) {
+            return connection.administer(client -> {
+                int code = reload(client, run);
+                // The search has used the modes of the changed file, so its warnings would mislead.
+                client.forgetMembers();
+                return code;
+            });
+        }
     }
 
     private void interrupt(ReloadRun run) {
@@ -83,7 +83,7 @@ public final class ReloadCommand extends Subcommand {
     }
 
     private int reload(AdminClient client, ReloadRun run) throws IOException {
-        List<Reload> checked = run.check();
+        List<Reload> checked = run.check(client);
         for (Reload plan : checked) {
             if (client.isLocal(plan.server())) {
                 requireSameFile(plan);
@@ -110,7 +110,7 @@ public final class ReloadCommand extends Subcommand {
         if (asks) {
             report.confirm();
         }
-        List<Reload> results = run.reload(yes || asks, result -> print(result, false));
+        List<Reload> results = run.reload(client, yes || asks, result -> print(result, false));
         return end(
                 run,
                 results,

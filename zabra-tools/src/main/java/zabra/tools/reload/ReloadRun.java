@@ -14,14 +14,14 @@ import zabra.server.reports.Reload;
 import zabra.tools.connect.AdminClient;
 
 /**
- * Reloads servers one at a time, and stops at the first failure. Only {@link #stop} and {@link
- * #results} are thread-safe.
+ * Reloads servers one at a time, and stops at the first failure. Only {@link #stop}, {@link
+ * #members} and {@link #results} are thread-safe.
  */
 public final class ReloadRun {
-    private final AdminClient client;
+    private final boolean all;
 
     /** An empty id stands for the server that the user has named. */
-    private final List<Optional<Long>> servers;
+    private volatile List<Optional<Long>> servers = List.of();
 
     private final List<Reload> checked = new ArrayList<>();
     private final List<Reload> results = new CopyOnWriteArrayList<>();
@@ -31,18 +31,21 @@ public final class ReloadRun {
 
     private volatile boolean stopped;
 
-    public ReloadRun(AdminClient client, boolean all) throws IOException {
-        this.client = client;
+    /**
+     * @param all whether to reload all members, or only the server that the user has named
+     */
+    public ReloadRun(boolean all) {
+        this.all = all;
+    }
+
+    /** Finds the servers, and says what each would do. It changes nothing. */
+    public List<Reload> check(AdminClient client) throws IOException {
         servers =
                 all
                         ? client.members().stream().map(Optional::of).toList()
                         : List.of(Optional.empty());
-    }
-
-    /** What each server would do. It changes nothing. */
-    public List<Reload> check() throws AdminException {
         for (Optional<Long> server : servers) {
-            checked.add(call(server, Operations.CHECK_RELOAD.call()));
+            checked.add(call(client, server, Operations.CHECK_RELOAD.call()));
         }
         return List.copyOf(checked);
     }
@@ -54,7 +57,8 @@ public final class ReloadRun {
      * @param progress gets each result at once
      * @return the results up to the first failure
      */
-    public List<Reload> reload(boolean confirmed, Consumer<Reload> progress) throws AdminException {
+    public List<Reload> reload(AdminClient client, boolean confirmed, Consumer<Reload> progress)
+            throws AdminException {
         for (int i = 0; i < servers.size() && results.stream().allMatch(ReloadRun::isDone); i++) {
             reloading.acquireUninterruptibly();
             try {
@@ -68,6 +72,7 @@ public final class ReloadRun {
                         !hasAnswered(plan)
                                 ? plan
                                 : call(
+                                        client,
                                         servers.get(i),
                                         Operations.RELOAD.with(
                                                 confirmed ? plan.confirmation() : "")));
@@ -93,7 +98,7 @@ public final class ReloadRun {
         return List.copyOf(results);
     }
 
-    /** The ids of the members; empty for a single server. */
+    /** The ids of the members; empty for a single server, and until they are found. */
     public List<Long> members() {
         return servers.stream().flatMap(Optional::stream).toList();
     }
@@ -106,7 +111,8 @@ public final class ReloadRun {
         return result.succeeded() && result.unfinished().isEmpty();
     }
 
-    private Reload call(Optional<Long> server, Call<Reload> call) throws AdminException {
+    private Reload call(AdminClient client, Optional<Long> server, Call<Reload> call)
+            throws AdminException {
         try {
             return server.isPresent() ? client.call(server.get(), call) : client.callAnywhere(call);
         } catch (AdminException e) {

@@ -111,9 +111,9 @@ final class ReloadUnderLoadTest extends LatchedEnsemble {
                                 Optional.of(target),
                                 false),
                         Purpose.OPERATIONS)) {
-            ReloadRun run = new ReloadRun(client, false);
-            run.check();
-            Reload result = run.reload(kind != 1, _ -> {}).getFirst();
+            ReloadRun run = new ReloadRun(false);
+            run.check(client);
+            Reload result = run.reload(client, kind != 1, _ -> {}).getFirst();
             assertThat(kind == 1 || ReloadRun.isDone(result) == (kind > 1))
                     .as("seed %s: %s", seed, result)
                     .isTrue();
