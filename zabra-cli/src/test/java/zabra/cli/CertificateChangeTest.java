@@ -146,6 +146,22 @@ final class CertificateChangeTest {
         }
     }
 
+    @Test
+    void aServerThatHasMissedTwoStepsJoinsWhenItGetsItsFiles() throws Exception {
+        certificates("--authority=add");
+        certificates("--authority=switch");
+        List.of(1, 2, 3).forEach(site.servers::stop);
+        give(2);
+        give(3);
+        site.servers.start(2, 3);
+        site.servers.launch(ServerEnvironment.system().withJmx(false), 1);
+        awaitStatus("which this server does not trust");
+
+        give(1);
+        assertThat(ReloadSite.eventually(() -> site.servers.ask(1, "srvr").contains("follower")))
+                .isTrue();
+    }
+
     private String capacity() {
         return site.servers.runLocally("top --view capacity --once").out();
     }

@@ -43,6 +43,7 @@ public final class QuorumNetwork {
     private final Transfers transfers;
     private final Resolver resolver;
     private final ServerConnections connections;
+    private volatile boolean started;
     private final ServerPort electionPort;
     private final ServerPort quorumPort;
 
@@ -189,6 +190,13 @@ public final class QuorumNetwork {
         loop.execute(() -> connections.admitFutureMembers(servers));
     }
 
+    /** Connects to the voters without a connection, unless the network has not started yet. */
+    public void dialVoters() {
+        if (started) {
+            connections.dialVoters();
+        }
+    }
+
     /** See {@link ServerConnections#admitOnlyListed}. */
     public void admitOnlyListed(boolean listedOnly) {
         loop.execute(() -> connections.admitOnlyListed(listedOnly));
@@ -212,6 +220,7 @@ public final class QuorumNetwork {
             stop();
             throw e;
         }
+        started = true;
     }
 
     private List<String> memberHosts() {

@@ -161,6 +161,11 @@ public final class EnsembleMember {
         network.closeOutsiders();
     }
 
+    /** See {@link QuorumNetwork#dialVoters}. */
+    public void dialVoters() {
+        network.dialVoters();
+    }
+
     /** Completes when this server next begins to serve under a leader. */
     public CompletableFuture<Void> nextJoin() {
         return nextJoin.get();

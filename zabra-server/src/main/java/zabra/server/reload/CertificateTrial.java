@@ -153,8 +153,10 @@ public final class CertificateTrial implements Certificates.Trial {
                                 .toString());
     }
 
-    /** Only the members have proved that they do not need a removed authority. */
     public void filesTaken() {
+        // A server that its old files have cut off would wait up to a minute for its next attempt.
+        member.dialVoters();
+        // Only the members have proved that they do not need a removed authority.
         if (!presentAuthorities().containsAll(authorities)) {
             member.closeOutsiders();
         }
