@@ -171,6 +171,8 @@ final class CertificateChangeTest {
         site.start("");
         give(2, "alice");
         awaitStatus("is for [client.invalid], not for 127.0.0.1");
+        assertThat(site.reload("", "--all").out())
+                .containsOnlyOnce("The server keeps its old certificates: ");
     }
 
     /** The others accept such a certificate from a caller, but cannot call its server. */

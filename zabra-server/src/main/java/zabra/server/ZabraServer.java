@@ -381,6 +381,7 @@ public final class ZabraServer implements AutoCloseable {
                         .map(own -> new MemberProofs(settings, member, peer, own, others, trial)),
                 new ClientShutOut(listener, pages, settings),
                 connected,
+                certificates,
                 next -> PeerLimits.warnings(next, PeerLimits.heapBytes(environment)));
     }
 

@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.tls.Certificates;
+import zabra.network.tls.TlsException;
 import zabra.protocol.Id;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
@@ -37,6 +39,7 @@ public final class Reloader {
     private final Optional<MemberProofs> proofs;
     private final ClientShutOut clients;
     private final ConnectedClients connected;
+    private final Certificates certificates;
     private final Function<ServerConfig, List<String>> heapWarnings;
     private final Semaphore turn = new Semaphore(1, true);
 
@@ -58,6 +61,7 @@ public final class Reloader {
             Optional<MemberProofs> proofs,
             ClientShutOut clients,
             ConnectedClients connected,
+            Certificates certificates,
             Function<ServerConfig, List<String>> heapWarnings) {
         this.sid = sid;
         this.present = present;
@@ -65,6 +69,7 @@ public final class Reloader {
         this.proofs = proofs;
         this.clients = clients;
         this.connected = connected;
+        this.certificates = certificates;
         this.heapWarnings = heapWarnings;
     }
 
@@ -142,6 +147,7 @@ public final class Reloader {
         List<String> warnings = new ArrayList<>(heapWarnings.apply(next));
         warnings.removeAll(heapWarnings.apply(before.config()));
         warnings.addAll(plan.warnings());
+        certificateProblem(next).ifPresent(warnings::add);
         warnings.addAll(connected.usersLeftBehind(before, plan.next()));
         Optional<String> unfinished = Optional.empty();
         if (confirmation.isPresent()) {
@@ -177,6 +183,16 @@ public final class Reloader {
                 risks,
                 expected,
                 unfinished);
+    }
+
+    /** Users run a reload after they have copied new certificates, although these need none. */
+    private Optional<String> certificateProblem(ServerConfig config) {
+        try {
+            certificates.check(config.tlsPorts());
+            return Optional.empty();
+        } catch (TlsException e) {
+            return Optional.of("The server keeps its old certificates: " + e.getMessage());
+        }
     }
 
     private Optional<String> apply(StartInputs next) throws InterruptedException {
