@@ -89,6 +89,7 @@ final class CertificatesCommandTest {
     @Test
     void aLaterRunNeedsNoConfiguration() throws Exception {
         assertThat(again("--renew").code()).isEqualTo(2);
+        assertThat(again("--renew").err()).contains("certs' is no directory with an authority");
         run("server.1=zk1:2888:3888", "--client=alice");
 
         assertThat(again("--renew").out())
@@ -120,6 +121,7 @@ final class CertificatesCommandTest {
         assertThat(again("--authority=switch").code()).isZero();
         assertThat(trusted("alice/ca.pem")).isEqualTo(2);
         assertThat(again("--authority=add").err()).contains("is --authority remove");
+        assertThat(again("--renew").out()).contains("is unfinished", "First give each client");
 
         assertThat(again("--authority=remove").code()).isZero();
         assertThat(trusted("ca.crt") + trusted("server/ca.crt") + trusted("alice/ca.pem"))
@@ -127,6 +129,7 @@ final class CertificatesCommandTest {
         assertThat(read("alice/ca.pem").getPublicKey()).isNotEqualTo(old.getPublicKey());
         read("server/tls.crt").verify(read("alice/ca.pem").getPublicKey());
         assertThat(home.resolve("certs/ca.next.key")).doesNotExist();
+        assertThat(again("--authority=remove").err()).contains("no replacement of the authority");
     }
 
     @Test

@@ -95,8 +95,10 @@ public final class CertificatesCommand extends Subcommand {
         if (Files.isRegularFile(directory())
                 || (places.size() == 1 && !CertificateDirectory.hasAuthority(directory()))) {
             throw report.usage(
-                    "Name a directory that has an authority. For a new one, name a zoo.cfg and then"
-                            + " a directory");
+                    "'"
+                            + directory()
+                            + "' is no directory with an authority. To make a new authority, name a"
+                            + " zoo.cfg and then a directory");
         }
         Map<String, Holder> holders = new LinkedHashMap<>();
         if (places.size() == 2) {
@@ -137,7 +139,7 @@ public final class CertificatesCommand extends Subcommand {
                                         "authorityStep",
                                         files.lastStep().map(AuthorityStep::toString).orElse(null))
                                 .put("certificates", entries.stream().map(JsonRecords::write)),
-                () -> text(files.authority(), entries));
+                () -> text(files, entries));
         return 0;
     }
 
@@ -159,8 +161,8 @@ public final class CertificatesCommand extends Subcommand {
         }
     }
 
-    private String text(Entry authority, List<Entry> entries) {
-        List<String> lines = new ArrayList<>(List.of(line(authority, "the authority")));
+    private String text(CertificateDirectory files, List<Entry> entries) {
+        List<String> lines = new ArrayList<>(List.of(line(files.authority(), "the authority")));
         entries.forEach(each ->
                 lines.add(
                         line(
@@ -168,12 +170,15 @@ public final class CertificatesCommand extends Subcommand {
                                 each.hosts().isEmpty()
                                         ? "x509:" + each.subject()
                                         : String.join(", ", each.hosts()))));
-        lines.add(advice());
+        if (step == null && files.lastStep().isPresent()) {
+            lines.add("The replacement of the authority is unfinished.");
+        }
+        lines.add(advice(files.lastStep().orElse(step)));
         return String.join("\n", lines);
     }
 
-    private String advice() {
-        return switch (step) {
+    private String advice(@Nullable AuthorityStep last) {
+        return switch (last) {
             case null ->
                     "Give each server and each client only its own directory. Keep "
                             + directory().resolve("ca.key")

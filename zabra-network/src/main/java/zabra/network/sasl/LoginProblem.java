@@ -40,7 +40,7 @@ final class LoginProblem {
                             "Mismatched response", "wrong password; compare the two JAAS files"),
                     new Meaning(
                             "acquire password",
-                            "the other server's JAAS file does not have this user; add it there, or"
+                            "this server does not have that user; add the user to its JAAS file, or"
                                     + " use another user"));
 
     private LoginProblem() {}

@@ -135,7 +135,10 @@ public final class ConnectedClients {
         }
         List<String> lines = new ArrayList<>();
         leaving.forEach((user, sessions) ->
-                lines.add(connected(user, sessions) + " The reload disconnects an administrator."));
+                lines.add(
+                        connected(user, sessions)
+                                + " That user is an administrator, so the reload disconnects the"
+                                + " client."));
         staying.forEach((user, sessions) ->
                 lines.add(
                         connected(user, sessions)

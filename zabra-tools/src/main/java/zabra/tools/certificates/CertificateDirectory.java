@@ -102,7 +102,8 @@ public final class CertificateDirectory {
         AuthorityStep due = last.map(AuthorityStep::next).orElse(AuthorityStep.ADD);
         if (step != due && !last.equals(Optional.of(step))) {
             throw new IOException(
-                    "the next step in "
+                    (last.isEmpty() ? "no replacement of the authority is under way, so " : "")
+                            + "the next step in "
                             + directory
                             + " is --authority "
                             + due
