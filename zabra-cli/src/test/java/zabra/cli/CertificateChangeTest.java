@@ -162,6 +162,18 @@ final class CertificateChangeTest {
                 .isTrue();
     }
 
+    @Test
+    void filesThatAServerHoldsBackAreNoOutage() throws Exception {
+        assertThat(site.reload("client.portUnification=false", "--all --yes").code()).isZero();
+        certificates("--authority=add");
+        certificates("--authority=switch");
+        give(1);
+
+        assertThat(awaitStatus("would cut it off"))
+                .contains("TLS fails with the new certificate files")
+                .doesNotContain("ensemble-down", "server-down");
+    }
+
     private String capacity() {
         return site.servers.runLocally("top --view capacity --once").out();
     }

@@ -188,7 +188,7 @@ public final class ZabraServer implements AutoCloseable {
         capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
         connected = newConnectedClients();
         forecast = newForecast(certificates);
-        facts = new OwnFacts(settings, status, peer, events, disks, forecast, clock);
+        facts = new OwnFacts(settings, status, peer, events, disks, forecast, certificates, clock);
         status.connect(loops, listener, ports, capacity, facts::hiddenFaults);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);

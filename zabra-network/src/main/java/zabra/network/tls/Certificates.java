@@ -151,6 +151,11 @@ public final class Certificates implements AutoCloseable {
         return Optional.ofNullable(all.get(port).offer).map(Offer::context);
     }
 
+    /** Whether some port has valid new files that it does not use yet. */
+    public boolean hasWaitingFiles() {
+        return all.values().stream().anyMatch(port -> port.offer != null);
+    }
+
     /** Sets what runs after a port has taken new files, or a trial has another result. */
     public synchronized void whenChanged(Runnable action) {
         afterChange = action;

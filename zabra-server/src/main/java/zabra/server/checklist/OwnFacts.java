@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.network.tls.Certificates;
 import zabra.network.tls.PortMode;
 import zabra.peer.Peer;
 import zabra.peer.durable.LogWriter;
@@ -56,6 +57,7 @@ public final class OwnFacts {
     private final LogWriter journal;
     private final Clock clock;
     private final Forecast forecast;
+    private final Certificates certificates;
     private final LastBackup lastBackup;
     private final SharedRead<Seen> disk;
     private final SharedRead<Measured> tree;
@@ -67,7 +69,9 @@ public final class OwnFacts {
             ServerEvents events,
             ServerStorage disks,
             Forecast forecast,
+            Certificates certificates,
             Clock clock) {
+        this.certificates = certificates;
         this.forecast = forecast;
         this.config = config;
         this.status = status;
@@ -173,7 +177,8 @@ public final class OwnFacts {
                 first.filter(_ -> mode.takesPlain()),
                 Optional.of(status.secureClientPort())
                         .filter(port -> port > 0)
-                        .or(() -> first.filter(_ -> mode.takesTls())));
+                        .or(() -> first.filter(_ -> mode.takesTls())),
+                Optional.of(certificates.hasWaitingFiles()));
     }
 
     private ServerFacts.State state() {

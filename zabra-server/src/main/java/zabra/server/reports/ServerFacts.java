@@ -81,8 +81,14 @@ public record ServerFacts(
         }
     }
 
-    /** The ports that take clients in plain text and with TLS. */
-    public record Ports(Optional<Integer> plain, Optional<Integer> tls) {
+    /**
+     * The ports that take clients in plain text and with TLS.
+     *
+     * @param waitingFiles whether the server has new certificate files that it does not use yet;
+     *     empty before release 0.6.0
+     */
+    public record Ports(
+            Optional<Integer> plain, Optional<Integer> tls, Optional<Boolean> waitingFiles) {
 
         public Optional<Integer> of(boolean usesTls) {
             return usesTls ? tls : plain;

@@ -288,9 +288,31 @@ final class MemberSearch {
         return matched().stream()
                 .map(one ->
                         !one.hasAnswered() && relayed.containsKey(one.sid())
-                                ? one.withRelayed(relayed.get(one.sid()).facts)
+                                ? unlessOurFault(one).withRelayed(relayed.get(one.sid()).facts)
                                 : one)
                 .toList();
+    }
+
+    /**
+     * A command uses the certificate files of the local server. While that server holds new files
+     * back, a failed handshake says nothing about the member.
+     */
+    private MemberStatus unlessOurFault(MemberStatus silent) {
+        boolean waits =
+                own.flatMap(facts -> facts.state().ports())
+                        .flatMap(ServerFacts.Ports::waitingFiles)
+                        .orElse(false);
+        boolean refused =
+                silent.obstacle() == MemberStatus.Obstacle.HANGS_UP
+                        || silent.obstacle() == MemberStatus.Obstacle.WRONG_CERTIFICATE;
+        return tls && waits && refused
+                ? MemberStatus.of(
+                        silent.sid(),
+                        MemberStatus.NO_ADDRESS,
+                        MemberStatus.Mode.UNKNOWN,
+                        "TLS fails with the new certificate files on this machine, which the server"
+                                + " does not use yet")
+                : silent;
     }
 
     private String whyUnasked(long sid) {
