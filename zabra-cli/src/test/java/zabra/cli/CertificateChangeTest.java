@@ -150,7 +150,6 @@ final class CertificateChangeTest {
     void aServerThatHasMissedTwoStepsJoinsWhenItGetsItsFiles() throws Exception {
         certificates("--authority=add");
         certificates("--authority=switch");
-        List.of(1, 2, 3).forEach(site.servers::stop);
         give(2);
         give(3);
         site.servers.start(2, 3);
@@ -164,6 +163,7 @@ final class CertificateChangeTest {
 
     @Test
     void filesThatAServerHoldsBackAreNoOutage() throws Exception {
+        site.start("");
         assertThat(site.reload("client.portUnification=false", "--all --yes").code()).isZero();
         certificates("--authority=add");
         certificates("--authority=switch");
