@@ -66,9 +66,8 @@ class ScriptedEnsemble extends TamperedLinks {
         MachineOptions options =
                 new MachineOptions(
                         TICK_MILLIS,
-                        1_000,
                         new MachineOptions.Log(new TxnLogOptions(0, 0, true), writer),
-                        Snapshots.Compression.NONE,
+                        new MachineOptions.Snapshotting(1_000, Snapshots.Compression.NONE),
                         500,
                         new MachineOptions.Window(2, 0),
                         sessions,

@@ -139,9 +139,8 @@ class SimulationTest {
         public MachineOptions options(MachineOptions drawn) {
             return new MachineOptions(
                     drawn.tickMillis(),
-                    drawn.snapCount(),
                     drawn.log(),
-                    drawn.compression(),
+                    drawn.snapshots(),
                     3 * drawn.syncMicrosMax(),
                     new MachineOptions.Window(2, 0),
                     drawn.clients(),

@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import zabra.consensus.zab.handover.LinkProbes;
 import zabra.peer.Peer;
 import zabra.peer.port.Clock;
@@ -34,8 +33,7 @@ final class LinkEvidence {
     private volatile List<LinkProbes.State> states = List.of();
 
     /** Completes when the states change next. */
-    private final AtomicReference<CompletableFuture<Void>> change =
-            new AtomicReference<>(new CompletableFuture<>());
+    private volatile CompletableFuture<Boolean> change = new CompletableFuture<>();
 
     LinkEvidence(Peer peer, ServerStatus status, Clock clock) {
         this.peer = peer;
@@ -57,7 +55,9 @@ final class LinkEvidence {
 
     private void changed(List<LinkProbes.State> now) {
         states = now;
-        change.getAndSet(new CompletableFuture<>()).complete(null);
+        CompletableFuture<Boolean> awaited = change;
+        change = new CompletableFuture<>();
+        awaited.complete(true);
     }
 
     /** Begins new probes, and waits a moment for them. */
@@ -65,20 +65,18 @@ final class LinkEvidence {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         try {
             refresh(ASKED_GOOD_MILLIS, ASKED_BAD_MILLIS).get(timeoutMillis, TimeUnit.MILLISECONDS);
-            CompletableFuture<Void> next = change.get();
+            CompletableFuture<Boolean> next = change;
             while (System.nanoTime() - deadline < 0
                     && states.stream().anyMatch(state -> isAwaited(state, timeoutMillis))) {
                 long nanos =
                         Math.min(
                                 deadline - System.nanoTime(),
                                 TimeUnit.MILLISECONDS.toNanos(LinkProbes.SLOW_MILLIS));
-                if (!next.thenApply(_ -> true)
-                        .completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)
-                        .get()) {
+                if (!next.copy().completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS).get()) {
                     // A probe may hang, so let the next one begin.
                     var _ = refresh(Long.MAX_VALUE, Long.MAX_VALUE);
                 }
-                next = change.get();
+                next = change;
             }
         } catch (ExecutionException | TimeoutException e) {
             // The earlier results count until they are too old.

@@ -23,9 +23,7 @@ import zabra.tree.prepare.PrepareOptions;
  * How the machines of one simulation are set up.
  *
  * @param tickMillis the servers' time unit
- * @param snapCount transactions between snapshots, roughly; small, so that there are many
  * @param log how the log is written
- * @param compression of snapshots
  * @param syncMicrosMax the usual most that a sync takes; one in two hundred takes up to a hundred
  *     times as long
  * @param window small, so that logs and snapshots are sent
@@ -36,9 +34,8 @@ import zabra.tree.prepare.PrepareOptions;
  */
 public record MachineOptions(
         int tickMillis,
-        int snapCount,
         Log log,
-        Snapshots.Compression compression,
+        Snapshotting snapshots,
         long syncMicrosMax,
         Window window,
         MemberOptions clients,
@@ -106,6 +103,11 @@ public record MachineOptions(
     /** A leader keeps at least this many transactions in memory, and more up to that size. */
     public record Window(int txns, long bytes) {}
 
+    /**
+     * @param count transactions between snapshots, roughly; small, so that there are many
+     */
+    public record Snapshotting(int count, Snapshots.Compression compression) {}
+
     /** How the files of the log grow, and when its writer syncs. */
     public record Log(TxnLogOptions files, WriterLimits writer) {}
 
@@ -130,16 +132,19 @@ public record MachineOptions(
 
     /** As the dice say. */
     public static MachineOptions draw(Dice dice) {
+        int tickMillis = dice.between(200, 1000);
+        int snapCount = dice.between(20, 400);
         return new MachineOptions(
-                dice.between(200, 1000),
-                dice.between(20, 400),
+                tickMillis,
                 new Log(
                         new TxnLogOptions(
                                 dice.oneIn(3) ? 0 : dice.between(4096L, 65_536L),
                                 dice.oneIn(3) ? dice.between(2000L, 50_000L) : 0,
                                 true),
                         WriterLimits.draw(dice.named("writer"))),
-                dice.oneIn(4) ? Snapshots.Compression.GZ : Snapshots.Compression.NONE,
+                new Snapshotting(
+                        snapCount,
+                        dice.oneIn(4) ? Snapshots.Compression.GZ : Snapshots.Compression.NONE),
                 dice.between(200L, 20_000L),
                 new Window(
                         dice.between(2, 500), dice.oneIn(2) ? 8L << 20 : dice.between(0L, 10_000L)),
@@ -181,9 +186,8 @@ public record MachineOptions(
     private MachineOptions with(MemberOptions sessions, int failover, Tuning tuned) {
         return new MachineOptions(
                 tickMillis,
-                snapCount,
                 log,
-                compression,
+                snapshots,
                 syncMicrosMax,
                 window,
                 sessions,
@@ -237,7 +241,7 @@ public record MachineOptions(
                 zab,
                 clients,
                 new PeerOptions(
-                        live.replica(tickMillis, snapCount),
+                        live.replica(tickMillis, snapshots.count),
                         live.requestLimits(checks.isLoginRequired()),
                         live.admission(tickMillis),
                         live.throttle(),

@@ -121,7 +121,7 @@ final class ServerProcess {
         tree = newTree();
         Recovery recovery =
                 new Recovery(data, logs, ExclusionFile.restrict(machine.recovery(), data));
-        Snapshots snapshots = new Snapshots(data, logs, options.compression());
+        Snapshots snapshots = new Snapshots(data, logs, options.snapshots().compression());
         EpochFiles epochs = new EpochFiles(data);
         Found found = recoverOrAwaitRepair(recovery, snapshots, epochs);
         Recovery.Recovered recovered = found.recovered();

@@ -39,13 +39,14 @@ enum Setting {
         boolean snapshots = settings.contains(SNAPSHOTS);
         return new MachineOptions(
                 TICK_MILLIS,
-                snapshots ? FEW : settings.contains(LITTLE_MEMORY) ? 2 * FEW : 1_000,
                 new MachineOptions.Log(
                         new TxnLogOptions(0, 0, true),
                         settings.contains(SHORT_OF_MEMORY)
                                 ? SMALL_QUEUE
                                 : MachineOptions.WriterLimits.REAL),
-                Snapshots.Compression.NONE,
+                new MachineOptions.Snapshotting(
+                        snapshots ? FEW : settings.contains(LITTLE_MEMORY) ? 2 * FEW : 1_000,
+                        Snapshots.Compression.NONE),
                 2_000,
                 new MachineOptions.Window(snapshots ? 2 : 500, 0),
                 new MemberOptions(
