@@ -111,7 +111,7 @@ final class ProbedGateTest implements ConnectionLog {
         problem(false, 3, "host3");
 
         assertThat(warnings.getFirst())
-                .contains("zabra ensemble add", "Without reconfigEnabled", "member.admit=any");
+                .contains("zabra ensemble add", "Without reconfigEnabled", "zabra reload");
     }
 
     @Test

@@ -78,8 +78,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.WAIT,
             "a member cannot open a new connection to a port of a voter",
-            "Check the firewall, the MTU, the host name, the certificates and the logins of these"
-                    + " servers."),
+            "Check the firewall, the routes, the MTU, the host name, the certificates and the"
+                    + " logins of these servers."),
     SERVER_DOWN(
             "server-down",
             Scope.STATUS,
@@ -339,7 +339,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.WAIT,
             "the members have different `server.N` lines",
-            "Give all servers the same lines first, by a restart of one after the other."),
+            "Give all servers the same lines first. With member.admit=listed, reload the servers"
+                    + " that lack a new line before you restart any."),
     ENSEMBLE_VERSIONS(
             "ensemble-versions",
             Scope.STATUS,

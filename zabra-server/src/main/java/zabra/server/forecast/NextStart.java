@@ -46,6 +46,7 @@ import zabra.storage.StorageException;
  * #checkFiles}.
  */
 public final class NextStart {
+    private static final String SERVER_LINES = "the server lines";
 
     /** The server may replace a file during an attempt. */
     private static final int ATTEMPTS = 3;
@@ -237,9 +238,12 @@ public final class NextStart {
             found.add(
                     FindingKind.RESTART_DIFFERS.found(
                             "A restart would change " + String.join(", ", fixed) + ".",
-                            "To apply the change, restart this server:"
-                                    + " docs/operations.md#restart-all-servers. If nobody meant it,"
-                                    + " take it back."));
+                            (fixed.contains(SERVER_LINES)
+                                            ? "To change the members, follow"
+                                                    + " docs/members.md#without-reconfiguration."
+                                            : "To apply the change, restart this server:"
+                                                    + " docs/operations.md#restart-all-servers.")
+                                    + " If nobody meant it, take it back."));
         }
         return found;
     }
@@ -375,7 +379,7 @@ public final class NextStart {
 
     private void compareMembers(ServerConfig next, Set<String> changed) throws IOException {
         if (status.member().isEmpty()) {
-            next.ensemble().ifPresent(_ -> changed.add("the server lines"));
+            next.ensemble().ifPresent(_ -> changed.add(SERVER_LINES));
             return;
         }
         EnsembleConfig member =
@@ -393,7 +397,7 @@ public final class NextStart {
         }
         Membership now = status.member().get().membership();
         if (!member.membership().hasSameMembers(now)) {
-            changed.add("the server lines");
+            changed.add(SERVER_LINES);
         }
         if (member.present().equals(now.members().get(sid))
                 && !member.present().equals(running.ensemble().orElseThrow().self())) {
