@@ -29,6 +29,7 @@ import zabra.interop.ensemble.Reports.Dialed;
 import zabra.interop.ensemble.Reports.Reachable;
 import zabra.interop.ensemble.Reports.Vote;
 import zabra.interop.server.Await;
+import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.JavaCommand;
 import zabra.network.quorum.QuorumNetwork;
 import zabra.network.quorum.QuorumOptions;
@@ -125,6 +126,11 @@ class ReferenceLeaderTest {
 
         byte[] data = new byte[100_000];
         CompletableFuture<Integer> created = new CompletableFuture<>();
+        // ZooKeeper sends UPTODATE before it takes clients, and a refusal would fail the create.
+        Await.until(
+                "server 2 serves",
+                PATIENCE,
+                () -> FourLetterWord.ask(clientPort, "srvr").contains("Mode: leader"));
         client = new ZooKeeper("127.0.0.1:" + clientPort, 30_000, _ -> {});
         AsyncCallback.StringCallback done = (code, _, _, _) -> created.complete(code);
         client.create("/big", data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, done, 0);
