@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplacedDataTest {
     private static final TxnLogOptions SMALL = new TxnLogOptions(4096, 0, true);
@@ -204,6 +205,40 @@ class ReplacedDataTest {
                 .hasMessageContaining("cannot save its data first: No space");
         assertThat(disk.list()).isEqualTo(history().list());
         assertThat(home.list()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theDataInTwoDirectoriesSurvivesACrashAtEveryStep(boolean logFails) throws IOException {
+        boolean done = false;
+        for (int step = 0; !done; step++) {
+            for (int seed = 0; seed < 10; seed++) {
+                SimulatedDisk data = new SimulatedDisk("data");
+                SimulatedDisk logs = new SimulatedDisk("log");
+                files(data).write(Histories.state(5, 5, 10));
+                Histories.write(logs, SMALL, 6, 9);
+                (logFails ? logs : data).failAfter(step);
+                try {
+                    truncate(data, logs);
+                    done = data.list().stream().noneMatch(name -> name.startsWith("replacing-"));
+                } catch (IOException e) {
+                    done = false;
+                }
+                data.crash(new SplittableRandom(seed));
+                logs.crash(new SplittableRandom(seed + 10));
+                truncate(data, logs);
+
+                assertThat(firstCopy(data)).as("step %d, seed %d", step, seed).isEqualTo(WHOLE);
+                assertThat(logs.list()).noneMatch(name -> name.matches("(replacing|damaged)-.*"));
+            }
+        }
+    }
+
+    private void truncate(Disk data, Disk logs) throws IOException {
+        ReplacedData replaced = new ReplacedData(data, logs, data, warnings::add, Runnable::run);
+        new Snapshots(data, logs, Snapshots.Compression.NONE)
+                .truncate(7, shortened -> replaced.save("Why", shortened));
+        replaced.finishLater();
     }
 
     @Test
