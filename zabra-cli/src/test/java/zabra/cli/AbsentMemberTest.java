@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.admin.survey.Survey;
 import zabra.client.ZabraClient;
 import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
-import zabra.server.survey.Survey;
 
 /** All commands say the same about server 3, with local access and with a login. */
 @Tag("slow")

@@ -22,15 +22,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Envelope;
+import zabra.admin.operations.LocalRequest;
+import zabra.admin.operations.Operation;
+import zabra.admin.operations.RelayPath;
 import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.json.JsonRecords;
 import zabra.protocol.ErrorCode;
-import zabra.server.operations.Call;
-import zabra.server.operations.Envelope;
-import zabra.server.operations.LocalRequest;
-import zabra.server.operations.Operation;
-import zabra.server.operations.RelayPath;
 import zabra.tools.connect.LocalTarget;
 import zabra.tools.data.DataLocation;
 
@@ -125,7 +125,7 @@ final class EveryOperationTest {
     }
 
     @ParameterizedTest
-    @MethodSource("zabra.server.operations.Operations#all")
+    @MethodSource("zabra.admin.operations.Operations#all")
     void eachEntranceAppliesTheRight(Operation<?, ?> operation) throws Exception {
         Call<?> call = new Call<>(operation, ARGUMENTS.get(operation.arguments().syntax()));
         String found = call.arguments().equals("/0x7") ? "NONODE" : "ok";

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import zabra.admin.operations.Operations;
+import zabra.admin.verdict.Assessment;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
-import zabra.server.operations.Operations;
-import zabra.server.verdict.Assessment;
 
 /**
  * A released reply can still be read, and its fields keep their names and types. The samples have

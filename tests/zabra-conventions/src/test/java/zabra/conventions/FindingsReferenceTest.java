@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
-import zabra.server.findings.StopRule;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.findings.StopRule;
 
 final class FindingsReferenceTest {
     private final ReferencePage page = new ReferencePage("findings.md");

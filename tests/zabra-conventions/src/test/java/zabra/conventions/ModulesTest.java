@@ -60,6 +60,13 @@ final class ModulesTest {
                                     "javax.net.ssl",
                                     "javax.security")),
                     Map.entry(
+                            "admin",
+                            List.of(
+                                    "zabra.protocol",
+                                    "zabra.consensus",
+                                    "zabra.peer",
+                                    "zabra.json")),
+                    Map.entry(
                             "server",
                             List.of(
                                     "zabra.protocol",
@@ -71,6 +78,7 @@ final class ModulesTest {
                                     "org.slf4j",
                                     "ch.qos.logback",
                                     "zabra.json",
+                                    "zabra.admin",
                                     "zabra.console",
                                     "javax.security.sasl",
                                     "io.prometheus",
@@ -123,6 +131,7 @@ final class ModulesTest {
                                     "zabra.peer",
                                     "zabra.json",
                                     "zabra.network",
+                                    "zabra.admin",
                                     "zabra.server",
                                     "zabra.client",
                                     "zabra.bench",
@@ -143,6 +152,7 @@ final class ModulesTest {
                                     "zabra.storage",
                                     "zabra.peer",
                                     "zabra.network",
+                                    "zabra.admin",
                                     "zabra.server",
                                     "zabra.client",
                                     "zabra.bench",

@@ -3,9 +3,9 @@ package zabra.conventions;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import zabra.server.operations.Effect;
-import zabra.server.operations.Operation;
-import zabra.server.operations.Operations;
+import zabra.admin.operations.Effect;
+import zabra.admin.operations.Operation;
+import zabra.admin.operations.Operations;
 
 final class OperationsReferenceTest {
 

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
 
 /** Scripts and {@code --accept} name findings by their ids, so a released id must stay. */
 final class ReleasedFindingsTest {

@@ -2,12 +2,12 @@ package zabra.cli.access;
 
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.survey.AccessSurvey;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.StoredAccess;
-import zabra.server.survey.AccessSurvey;
 import zabra.tools.access.AccessAdmin.Change;
 import zabra.tools.access.AccessLine;
 import zabra.tools.access.AccessText;

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import zabra.admin.export.NodeJson;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
-import zabra.server.export.NodeJson;
 
 /** Reads a znode. */
 @Command(

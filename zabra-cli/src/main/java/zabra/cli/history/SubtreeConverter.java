@@ -2,7 +2,7 @@ package zabra.cli.history;
 
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
-import zabra.server.export.Node;
+import zabra.admin.export.Node;
 
 /** Checks the path of a subtree. */
 final class SubtreeConverter implements ITypeConverter<String> {

@@ -6,11 +6,11 @@ import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.TypeConversionException;
+import zabra.admin.survey.Result;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonRecords;
 import zabra.protocol.Paths;
-import zabra.server.survey.Result;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.load.LoadText;
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
-import zabra.server.survey.Sessions;
+import zabra.admin.survey.Sessions;
 import zabra.tools.load.LoadText;
 
 /** {@code zabra session}. */

@@ -3,7 +3,7 @@ package zabra.cli.load;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import zabra.server.survey.Sessions;
+import zabra.admin.survey.Sessions;
 import zabra.tools.load.LoadText;
 
 /** {@code zabra who}. */

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import zabra.admin.export.AclLetters;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
-import zabra.server.export.AclLetters;
 
 /** ACLs as people write them: {@code scheme:id:perms,…}. */
 final class AclText {

@@ -2,11 +2,11 @@ package zabra.cli.terminal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import zabra.admin.operations.AdminException;
 import zabra.client.ClientException;
 import zabra.json.JsonObject;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
-import zabra.server.operations.AdminException;
 import zabra.storage.FailureText;
 import zabra.storage.StorageException;
 import zabra.tools.subtree.LongChildList;

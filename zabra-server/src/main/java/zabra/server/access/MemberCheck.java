@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.admin.operations.Operations;
+import zabra.admin.survey.Route;
 import zabra.peer.Peer;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.port.Clock;
@@ -13,8 +15,6 @@ import zabra.protocol.Printable;
 import zabra.server.monitoring.LearnerStatus;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.operations.Operations;
-import zabra.server.survey.Route;
 
 /**
  * Finds the servers that serve clients without the enforced rules. A leader asks each learner once

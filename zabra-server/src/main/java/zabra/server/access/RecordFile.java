@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.admin.reports.AccessReports;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.UseRecord;
-import zabra.server.reports.AccessReports;
 import zabra.storage.DurableFiles;
 
 /**

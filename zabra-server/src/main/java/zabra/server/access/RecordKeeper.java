@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import zabra.admin.reports.AccessReports.Gap;
 import zabra.peer.access.AccessControl;
 import zabra.peer.access.AccessState;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.UseRecord;
 import zabra.peer.port.Clock;
-import zabra.server.reports.AccessReports.Gap;
 
 /**
  * Carries the record and the rehearsal across restarts, and knows the record's gaps. Thread-safe.

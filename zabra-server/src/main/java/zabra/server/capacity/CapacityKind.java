@@ -2,7 +2,7 @@ package zabra.server.capacity;
 
 import java.util.Locale;
 import java.util.stream.Stream;
-import zabra.server.findings.FindingKind;
+import zabra.admin.findings.FindingKind;
 
 /** A kind of limit, with the words that describe its use. */
 public enum CapacityKind {

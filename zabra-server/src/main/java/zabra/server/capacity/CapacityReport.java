@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import zabra.admin.reports.Reports;
 import zabra.server.monitoring.CapacityWarning;
-import zabra.server.reports.Reports;
 
 /**
  * One measurement of all limits, in the forms for administrators, for everybody and for metrics.

@@ -4,13 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Arguments;
+import zabra.admin.reports.Reports;
 import zabra.peer.Peer;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Arguments;
-import zabra.server.reports.Reports;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 

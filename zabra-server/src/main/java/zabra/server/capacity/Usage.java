@@ -2,10 +2,10 @@ package zabra.server.capacity;
 
 import java.util.Locale;
 import java.util.Optional;
+import zabra.admin.findings.Finding;
+import zabra.admin.reports.Reports;
 import zabra.protocol.Printable;
-import zabra.server.findings.Finding;
 import zabra.server.monitoring.CapacityWarning;
-import zabra.server.reports.Reports;
 
 /**
  * How much of a limit one znode, session, directory or certificate uses.

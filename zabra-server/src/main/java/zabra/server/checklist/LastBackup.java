@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.admin.reports.ServerFacts;
+import zabra.admin.reports.ServerFacts.Backup;
 import zabra.peer.port.Clock;
-import zabra.server.reports.ServerFacts;
-import zabra.server.reports.ServerFacts.Backup;
 import zabra.storage.DurableFiles;
 
 /**

@@ -2,9 +2,9 @@ package zabra.server.checklist;
 
 import java.io.IOException;
 import java.util.Optional;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
 import zabra.server.config.DataDirs;
-import zabra.server.findings.Finding;
-import zabra.server.findings.FindingKind;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.LostLog;
 

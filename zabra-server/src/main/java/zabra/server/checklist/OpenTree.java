@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
 import zabra.network.tls.ClientAuth;
 import zabra.peer.access.AccessControl;
 import zabra.peer.access.AccessState;
@@ -12,8 +14,6 @@ import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.Finding;
-import zabra.server.findings.FindingKind;
 
 /** Finds out whether everybody who reaches a client port can change the tree. */
 final class OpenTree {

@@ -9,6 +9,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.reports.ServerFacts;
+import zabra.admin.reports.ServerFacts.Backup;
+import zabra.admin.reports.ServerFacts.OwnFinding;
+import zabra.admin.verdict.Findings;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.PortMode;
 import zabra.peer.Peer;
@@ -19,18 +25,12 @@ import zabra.server.capacity.CapacityKind;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.ServerStorage;
 import zabra.server.events.ServerEvents;
-import zabra.server.findings.Finding;
-import zabra.server.findings.FindingKind;
 import zabra.server.forecast.Forecast;
 import zabra.server.metrics.LiveServerStatus;
 import zabra.server.monitoring.CapacityWarning;
 import zabra.server.monitoring.ServerVersion;
-import zabra.server.reports.ServerFacts;
-import zabra.server.reports.ServerFacts.Backup;
-import zabra.server.reports.ServerFacts.OwnFinding;
 import zabra.server.run.DamageStats;
 import zabra.server.run.SharedRead;
-import zabra.server.verdict.Findings;
 
 /**
  * Collects this server's facts when somebody asks. It needs neither a quorum nor the replica

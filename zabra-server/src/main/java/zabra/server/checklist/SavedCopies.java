@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
 import zabra.server.config.DataDirs;
-import zabra.server.findings.Finding;
-import zabra.server.findings.FindingKind;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.ReplacedData;
 

@@ -2,15 +2,15 @@ package zabra.server.checklist;
 
 import java.util.ArrayList;
 import java.util.List;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.reports.ServerFacts.Setting;
 import zabra.network.sasl.QuorumSaslOptions;
 import zabra.network.tls.ClientAuth;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.Finding;
-import zabra.server.findings.FindingKind;
-import zabra.server.reports.ServerFacts.Setting;
 
 /** Compares a configuration with the production checklist. */
 final class SettingFindings {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.reports.KeyChange;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.server.config.ConfigKey.Applied;
 

@@ -1,10 +1,10 @@
 package zabra.server.console;
 
 import java.io.IOException;
+import zabra.admin.operations.AdminException;
+import zabra.admin.survey.AccessSurvey;
 import zabra.json.JsonRecords;
 import zabra.server.control.Dispatcher;
-import zabra.server.operations.AdminException;
-import zabra.server.survey.AccessSurvey;
 
 /** Shows what {@code zabra access} shows, with the same code. Thread-safe. */
 record AccessApi(Dispatcher dispatcher) {

@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import zabra.admin.operations.Right;
 import zabra.json.JsonObject;
 import zabra.network.client.ClientListener;
 import zabra.network.http.HttpPage;
@@ -17,7 +18,6 @@ import zabra.server.console.ConsolePages.Access;
 import zabra.server.control.Dispatcher;
 import zabra.server.control.MemberRequests;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.operations.Right;
 
 /** Assembles the console of a server, and runs its timer. Thread-safe. */
 public final class Console implements AutoCloseable {

@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Envelope;
 import zabra.console.ConsoleFiles;
 import zabra.json.JsonFormat;
 import zabra.json.JsonObject;
@@ -14,8 +16,6 @@ import zabra.network.http.HttpPage;
 import zabra.protocol.ErrorCode;
 import zabra.server.config.ConsoleConfig;
 import zabra.server.control.MemberRequests;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Envelope;
 
 /**
  * Serves the console's files and calls by HTTP, and applies the checks that all calls share.

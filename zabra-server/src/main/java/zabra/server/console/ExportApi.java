@@ -4,10 +4,10 @@ import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import zabra.admin.export.Node;
 import zabra.json.JsonObject;
 import zabra.peer.port.Clock;
 import zabra.protocol.OpCode;
-import zabra.server.export.Node;
 
 /**
  * Sends exports to the page in pieces. Each piece names the ticket for the next one, and a ticket

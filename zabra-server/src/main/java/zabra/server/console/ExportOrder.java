@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import zabra.admin.export.Node;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.Paths;
-import zabra.server.export.Node;
 import zabra.tree.ZnodeView;
 
 /**

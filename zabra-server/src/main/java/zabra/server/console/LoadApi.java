@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Operation;
+import zabra.admin.operations.Operations;
+import zabra.admin.operations.Right;
+import zabra.admin.reports.Reports;
+import zabra.admin.reports.SessionQuery;
+import zabra.admin.survey.Answer;
+import zabra.admin.survey.EnsembleLoad;
+import zabra.admin.survey.ReportSource;
+import zabra.admin.survey.Result;
+import zabra.admin.survey.Sessions;
 import zabra.json.JsonRecords;
 import zabra.json.JsonRecords.Inline;
 import zabra.server.control.Dispatcher;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.operations.Call;
-import zabra.server.operations.Operation;
-import zabra.server.operations.Operations;
-import zabra.server.operations.Right;
-import zabra.server.reports.Reports;
-import zabra.server.reports.SessionQuery;
-import zabra.server.survey.Answer;
-import zabra.server.survey.EnsembleLoad;
-import zabra.server.survey.ReportSource;
-import zabra.server.survey.Result;
-import zabra.server.survey.Sessions;
 
 /**
  * Answers the calls that show or change the clients of all members, with the code of {@code zabra

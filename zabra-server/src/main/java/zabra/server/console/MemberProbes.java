@@ -11,6 +11,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.ServerFacts;
+import zabra.admin.survey.ClientAddresses;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.survey.MemberStatus.Obstacle;
+import zabra.admin.survey.Roster;
+import zabra.admin.survey.Roster.Sighting;
+import zabra.admin.survey.Survey;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.SrvrClient;
@@ -23,15 +32,6 @@ import zabra.server.control.Caller;
 import zabra.server.control.Dispatcher;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.operations.Operations;
-import zabra.server.reports.ServerFacts;
-import zabra.server.survey.ClientAddresses;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.survey.MemberStatus.Obstacle;
-import zabra.server.survey.Roster;
-import zabra.server.survey.Roster.Sighting;
-import zabra.server.survey.Survey;
 
 /**
  * Asks the members for their state: Zabra at its quorum port for its facts, and ZooKeeper and older

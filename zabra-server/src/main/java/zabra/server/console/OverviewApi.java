@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.operations.Operations;
+import zabra.admin.verdict.Assessment;
+import zabra.admin.verdict.Findings;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
 import zabra.server.checklist.OwnFacts;
 import zabra.server.config.ServerConfig;
 import zabra.server.control.Dispatcher;
-import zabra.server.findings.Finding;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.monitoring.ServerVersion;
-import zabra.server.operations.Operations;
-import zabra.server.verdict.Assessment;
-import zabra.server.verdict.Findings;
 
 /**
  * Answers the calls of the view Overview. It needs no session, so it works without a quorum.

@@ -1,6 +1,8 @@
 package zabra.server.console;
 
 import java.util.List;
+import zabra.admin.export.ExportWriter;
+import zabra.admin.export.Node;
 import zabra.peer.load.Accounting;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
@@ -9,8 +11,6 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Printable;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
-import zabra.server.export.ExportWriter;
-import zabra.server.export.Node;
 
 /**
  * Exports a subtree with requests in the user's session. The first pass reads the znodes, and the

@@ -1,12 +1,12 @@
 package zabra.server.control;
 
 import java.io.IOException;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Envelope;
+import zabra.admin.operations.LocalRequest;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Call;
-import zabra.server.operations.Envelope;
-import zabra.server.operations.LocalRequest;
 
 /** Translates the calls at the local socket, which need no session. Thread-safe. */
 public record LocalEntrance(Dispatcher dispatcher) {

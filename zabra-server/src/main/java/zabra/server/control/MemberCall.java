@@ -2,13 +2,13 @@ package zabra.server.control;
 
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Operations;
+import zabra.admin.operations.RelayPath;
+import zabra.admin.reports.AccessReports;
 import zabra.json.JsonRecords;
 import zabra.protocol.Id;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Call;
-import zabra.server.operations.Operations;
-import zabra.server.operations.RelayPath;
-import zabra.server.reports.AccessReports;
 
 /**
  * The JSON with which a member passes on a user's call. Released members have three services for

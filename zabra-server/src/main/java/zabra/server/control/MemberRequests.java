@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Envelope;
 import zabra.json.JsonObject;
 import zabra.peer.network.MemberCalls;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Envelope;
 
 /**
  * Carries JSON requests to the services of other members, at their quorum ports. Thread-safe.

@@ -2,9 +2,9 @@ package zabra.server.control;
 
 import java.util.List;
 import java.util.Map;
+import zabra.admin.operations.Envelope;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
-import zabra.server.operations.Envelope;
 
 /** Translates the calls that other members pass on. Thread-safe. */
 public record QuorumEntrance(Dispatcher dispatcher) {

@@ -3,13 +3,13 @@ package zabra.server.control;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.AdminException.Kind;
+import zabra.admin.operations.OwnWord;
+import zabra.admin.operations.Right;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.AdminException.Kind;
-import zabra.server.operations.OwnWord;
-import zabra.server.operations.Right;
 
 /**
  * Decides who has a {@link Right} on this server. It counts no refusal. Thread-safe.

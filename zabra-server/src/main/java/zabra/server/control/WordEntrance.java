@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Operations;
+import zabra.admin.operations.OwnWord;
 import zabra.json.JsonRecords;
 import zabra.network.client.Words;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Call;
-import zabra.server.operations.Operations;
-import zabra.server.operations.OwnWord;
 import zabra.server.words.FourLetterWords;
 
 /** Translates each {@link OwnWord}, and passes ZooKeeper's words on. Thread-safe. */

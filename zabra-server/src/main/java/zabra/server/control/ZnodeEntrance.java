@@ -2,18 +2,18 @@ package zabra.server.control;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.AdminException.Kind;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Envelope;
+import zabra.admin.operations.RelayPath;
+import zabra.admin.reports.AccessReports;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
 import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.AdminException.Kind;
-import zabra.server.operations.Call;
-import zabra.server.operations.Envelope;
-import zabra.server.operations.RelayPath;
-import zabra.server.reports.AccessReports;
 
 /** Translates the reads and deletes of paths below {@code /zookeeper/zabra}. Thread-safe. */
 public record ZnodeEntrance(Dispatcher dispatcher) implements AdminRequests {

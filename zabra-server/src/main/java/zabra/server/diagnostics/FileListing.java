@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import zabra.admin.operations.AdminException;
+import zabra.admin.reports.Diagnostics;
 import zabra.peer.port.Clock;
 import zabra.server.config.DataDirs;
-import zabra.server.operations.AdminException;
-import zabra.server.reports.Diagnostics;
 import zabra.server.run.SharedRead;
 
 /** Lists the files in a server's directories. It opens none of them. Thread-safe. */

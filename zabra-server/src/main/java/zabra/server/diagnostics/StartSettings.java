@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import zabra.admin.reports.Diagnostics;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.ServerConfig;
 import zabra.server.monitoring.ServerVersion;
-import zabra.server.reports.Diagnostics;
 
 /**
  * The keys and JVM flags with which the server runs. Nobody knows which flags of other programs are

@@ -2,6 +2,7 @@ package zabra.server.events;
 
 import java.util.List;
 import java.util.TreeSet;
+import zabra.admin.reports.TimelineEntry;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Role;
 import zabra.peer.ensemble.MemberView;
@@ -12,11 +13,8 @@ import zabra.peer.port.Clock;
  * The last elections, changes of members and similar events that this server has seen. Thread-safe.
  */
 public final class Timeline {
-    /** One event. The time is in milliseconds since the epoch. */
-    public record Entry(long time, String kind, String text) {}
-
     private final Clock clock;
-    private final RecentList<Entry> entries = new RecentList<>(200);
+    private final RecentList<TimelineEntry> entries = new RecentList<>(200);
 
     /** Replica thread. */
     private boolean serving;
@@ -26,7 +24,7 @@ public final class Timeline {
     }
 
     public void add(String kind, String text) {
-        entries.add(new Entry(clock.wallMillis(), kind, text));
+        entries.add(new TimelineEntry(clock.wallMillis(), kind, text));
     }
 
     /** The rounds of one election are one entry. */
@@ -54,7 +52,7 @@ public final class Timeline {
     }
 
     /** Newest first. */
-    public List<Entry> entries() {
+    public List<TimelineEntry> entries() {
         return entries.entries();
     }
 }

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.reports.ServerFacts;
+import zabra.admin.verdict.Findings;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.Peer;
 import zabra.peer.port.Clock;
 import zabra.server.data.ServerStorage;
-import zabra.server.findings.Finding;
-import zabra.server.findings.FindingKind;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.reports.ServerFacts;
 import zabra.server.run.SharedRead;
-import zabra.server.verdict.Findings;
 import zabra.storage.FailureText;
 
 /**

@@ -5,12 +5,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import zabra.admin.reports.ServerFacts;
 import zabra.consensus.zab.handover.LinkProbes;
 import zabra.peer.Peer;
 import zabra.peer.port.Clock;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
-import zabra.server.reports.ServerFacts;
 
 /** Lets a leader probe the links between the members, and keeps the results. Thread-safe. */
 final class LinkEvidence {

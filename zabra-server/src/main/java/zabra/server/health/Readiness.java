@@ -1,8 +1,8 @@
 package zabra.server.health;
 
+import zabra.admin.survey.MemberStatus;
 import zabra.network.http.HttpAnswer;
 import zabra.protocol.WordAnswer;
-import zabra.server.survey.MemberStatus;
 
 /** Whether a voter serves, as another one sees it. */
 public enum Readiness {

@@ -10,13 +10,13 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.admin.findings.StopRule;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.survey.Survey;
+import zabra.admin.verdict.Judge;
+import zabra.admin.verdict.StopVerdict;
 import zabra.consensus.quorum.Membership;
-import zabra.server.findings.StopRule;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.survey.Survey;
-import zabra.server.verdict.Judge;
-import zabra.server.verdict.StopVerdict;
 
 /**
  * Keeps a voter serving after it was asked to stop, while the {@link Judge} says that the stop

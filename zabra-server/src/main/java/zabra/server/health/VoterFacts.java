@@ -1,10 +1,10 @@
 package zabra.server.health;
 
+import zabra.admin.operations.Operations;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.survey.ReportSource;
 import zabra.server.monitoring.QuorumStatus;
-import zabra.server.operations.Operations;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.survey.ReportSource;
 
 /** Asks a voter for its facts at its quorum port, after its health page has said that it serves. */
 public record VoterFacts(QuorumStatus own, ReportSource members) {

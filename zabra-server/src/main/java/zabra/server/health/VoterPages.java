@@ -3,13 +3,13 @@ package zabra.server.health;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import zabra.admin.survey.Survey;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.SrvrClient;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpClient;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.server.survey.Survey;
 
 /**
  * Asks the other voters for their health pages. Any thread.

@@ -9,14 +9,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import zabra.admin.reports.LoadQuery;
+import zabra.admin.reports.Reports;
+import zabra.admin.reports.SessionQuery;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.Sample;
 import zabra.peer.load.SampleWindow;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
-import zabra.server.reports.LoadQuery;
-import zabra.server.reports.Reports;
-import zabra.server.reports.SessionQuery;
 
 /** Sums samples up to the tables of the busiest clients, identities, paths and subtrees. */
 public record LoadReport(List<Sample> samples, double seconds) {

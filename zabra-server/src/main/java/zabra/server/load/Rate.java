@@ -1,9 +1,9 @@
 package zabra.server.load;
 
+import zabra.admin.reports.Reports.Rates;
 import zabra.peer.load.Sample;
 import zabra.protocol.Effect;
 import zabra.protocol.OpCode;
-import zabra.server.reports.Reports.Rates;
 
 /** The load that a group of samples stands for. */
 final class Rate {

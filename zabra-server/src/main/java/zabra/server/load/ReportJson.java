@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import zabra.admin.reports.Reports;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.EndedSessions;
 import zabra.peer.load.SlowRequest;
@@ -12,7 +13,6 @@ import zabra.peer.tenant.ActiveLimit;
 import zabra.peer.tenant.LimitRule;
 import zabra.peer.tenant.TenantLimits;
 import zabra.server.events.Timeline;
-import zabra.server.reports.Reports;
 
 /** Makes the reports on events and limits. */
 public final class ReportJson {

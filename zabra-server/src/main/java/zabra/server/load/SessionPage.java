@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import zabra.admin.reports.Reports;
+import zabra.admin.reports.Reports.ListedSession;
+import zabra.admin.reports.SessionQuery;
 import zabra.json.JsonRecords;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.load.ClientInfo;
-import zabra.server.reports.Reports;
-import zabra.server.reports.Reports.ListedSession;
-import zabra.server.reports.SessionQuery;
 
 /**
  * One page of the sessions that this server knows, in the order of their ids. It has details of

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.admin.survey.ReportSource;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.EventLoops;
 import zabra.network.client.RecentClients;
@@ -45,7 +46,6 @@ import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.prometheus.PrometheusReport;
 import zabra.server.run.Fatal;
-import zabra.server.survey.ReportSource;
 
 /**
  * The HTTP ports: health, metrics, the admin server and the console. The first two open before the

@@ -9,17 +9,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.Reload;
+import zabra.admin.survey.ReportSource;
+import zabra.admin.survey.Survey;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsContext;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.ensemble.EnsembleMember;
 import zabra.server.monitoring.QuorumStatus;
-import zabra.server.operations.Operations;
-import zabra.server.reports.Reload;
 import zabra.server.start.PresentSettings;
-import zabra.server.survey.ReportSource;
-import zabra.server.survey.Survey;
 
 /**
  * Tries new certificate files on new connections to the other members. The open connections would

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.findings.Finding;
 import zabra.network.client.ClientListener;
 import zabra.network.client.RecentClients.Client;
 import zabra.peer.connection.ClientConnection;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.Finding;
 import zabra.server.ports.HttpPorts;
 
 /** Finds the clients that stricter settings refuse, and disconnects them. Thread-safe. */

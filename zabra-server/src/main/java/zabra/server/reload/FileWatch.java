@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.admin.operations.AdminException;
+import zabra.admin.reports.KeyChange;
+import zabra.admin.reports.Reload;
 import zabra.network.timer.PeriodicTask;
-import zabra.server.config.KeyChange;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
-import zabra.server.operations.AdminException;
-import zabra.server.reports.Reload;
 
 /**
  * With {@code config.watch}, reloads when the files have changed, and tries again after a refusal.

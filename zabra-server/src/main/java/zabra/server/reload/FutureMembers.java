@@ -2,10 +2,10 @@ package zabra.server.reload;
 
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.admin.reports.KeyChange;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.server.config.EnsembleConfig;
-import zabra.server.config.KeyChange;
 import zabra.server.config.ServerConfig;
 import zabra.server.start.StartInputs;
 

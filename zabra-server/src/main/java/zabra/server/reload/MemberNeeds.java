@@ -2,9 +2,9 @@ package zabra.server.reload;
 
 import java.util.Optional;
 import java.util.Set;
-import zabra.server.reports.Reload;
+import zabra.admin.reports.Reload;
+import zabra.admin.survey.Answer;
 import zabra.server.start.StartInputs;
-import zabra.server.survey.Answer;
 
 /**
  * What a change of this server newly needs from each other member.

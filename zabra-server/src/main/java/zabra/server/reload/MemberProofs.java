@@ -9,18 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.Reload;
+import zabra.admin.survey.Answer;
+import zabra.admin.survey.ReportSource;
+import zabra.admin.survey.Survey;
 import zabra.network.sasl.QuorumLogins;
 import zabra.peer.Peer;
 import zabra.server.ensemble.EnsembleMember;
 import zabra.server.monitoring.LearnerStatus;
 import zabra.server.monitoring.QuorumStatus;
-import zabra.server.operations.Operations;
-import zabra.server.reports.Reload;
 import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
-import zabra.server.survey.Answer;
-import zabra.server.survey.ReportSource;
-import zabra.server.survey.Survey;
 
 /**
  * Lets the other members prove, on new connections, that they can work with a change of this

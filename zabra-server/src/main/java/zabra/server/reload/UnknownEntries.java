@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.operations.OwnWord;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.FindingKind;
-import zabra.server.operations.OwnWord;
 import zabra.server.words.FourLetterWords;
 
 /** Finds the entries of lists that have no effect, because they name nothing. */

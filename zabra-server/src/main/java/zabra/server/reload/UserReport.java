@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.reports.KeyChange;
 import zabra.network.sasl.SaslServers;
 import zabra.network.sasl.UserChanges;
 import zabra.protocol.Id;
-import zabra.server.config.KeyChange;
 import zabra.server.start.StartInputs;
 
 /** What a reload changes about the users in the JAAS file and in its {@code usersDirectory}. */

@@ -3,6 +3,7 @@ package zabra.server.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import zabra.admin.reports.TimelineEntry;
 import zabra.consensus.zab.Role;
 import zabra.peer.ensemble.MemberView;
 
@@ -16,7 +17,7 @@ final class TimelineTest {
         timeline.changed(new MemberView(Role.FOLLOWING, true, 2, 2), old);
         timeline.changed(MemberView.LOOKING, "the leader is silent");
         assertThat(timeline.entries().reversed())
-                .extracting(Timeline.Entry::text)
+                .extracting(TimelineEntry::text)
                 .containsExactly(
                         "Server 1 leads epoch 1",
                         "The leader changes",

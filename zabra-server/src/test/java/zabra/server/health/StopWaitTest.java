@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Mode;
 import zabra.consensus.quorum.Membership;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Mode;
 
 /** When a voter of three that was told to stop does so. */
 final class StopWaitTest {

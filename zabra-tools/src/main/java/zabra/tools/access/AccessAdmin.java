@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.AccessReports.Member;
+import zabra.admin.survey.AccessSurvey;
 import zabra.client.ClientException;
 import zabra.client.CreateMode;
 import zabra.client.Operation;
@@ -14,9 +17,6 @@ import zabra.client.Znode;
 import zabra.peer.access.StoredAccess;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Stat;
-import zabra.server.operations.Operations;
-import zabra.server.reports.AccessReports.Member;
-import zabra.server.survey.AccessSurvey;
 import zabra.tools.connect.AdminClient;
 
 /** Reads and changes the access rules of an ensemble. */

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import zabra.admin.reports.AccessReports.Gap;
+import zabra.admin.survey.AccessSurvey;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.TreeRules;
-import zabra.server.reports.AccessReports.Gap;
-import zabra.server.survey.AccessSurvey;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Table;
 

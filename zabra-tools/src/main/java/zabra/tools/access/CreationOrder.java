@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import zabra.server.reports.AccessReports;
+import zabra.admin.reports.AccessReports;
 
 /** Guesses from the order of creation which znodes an application made at its first start. */
 final class CreationOrder {

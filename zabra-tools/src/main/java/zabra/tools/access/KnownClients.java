@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import zabra.admin.survey.AccessSurvey;
 import zabra.peer.access.ClientKey;
 import zabra.peer.access.Need;
 import zabra.peer.access.Network;
@@ -12,7 +13,6 @@ import zabra.peer.access.Rules;
 import zabra.peer.access.UseRecord.Client;
 import zabra.peer.access.UseRecord.Use;
 import zabra.protocol.Paths;
-import zabra.server.survey.AccessSurvey;
 
 /**
  * All clients that the servers know. A client may appear several times.

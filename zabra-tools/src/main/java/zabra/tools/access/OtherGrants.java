@@ -2,10 +2,10 @@ package zabra.tools.access;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import zabra.admin.reports.AccessReports;
 import zabra.peer.access.Need;
 import zabra.peer.access.Rules;
 import zabra.protocol.Acl;
-import zabra.server.reports.AccessReports;
 
 /** Chooses the lines for what one client does outside the subtrees that it owns. */
 final class OtherGrants {

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import zabra.admin.reports.AccessReports;
+import zabra.admin.survey.AccessSurvey;
 import zabra.peer.access.ClientKey;
 import zabra.peer.access.Need;
 import zabra.peer.access.RuleText;
@@ -19,8 +21,6 @@ import zabra.peer.access.UseRecord;
 import zabra.peer.access.UseRecord.Client;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
-import zabra.server.reports.AccessReports;
-import zabra.server.survey.AccessSurvey;
 
 /** Says who would lose access under given rules, and which subtrees nobody could use. */
 public final class RuleReview {

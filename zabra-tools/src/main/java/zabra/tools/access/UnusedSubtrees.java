@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import zabra.admin.reports.AccessReports;
 import zabra.peer.access.Need;
 import zabra.peer.access.UseRecord;
 import zabra.protocol.Paths;
-import zabra.server.reports.AccessReports;
 
 /** Finds the largest subtrees in which the record has no recent use. It changes nothing. */
 public final class UnusedSubtrees {

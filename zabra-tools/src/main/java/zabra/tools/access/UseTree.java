@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.reports.AccessReports;
 import zabra.peer.access.Need;
 import zabra.peer.access.UseRecord;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
-import zabra.server.reports.AccessReports;
 
 /**
  * The recorded uses of several users at one path, and below it. Values are sets of {@link Need}s.

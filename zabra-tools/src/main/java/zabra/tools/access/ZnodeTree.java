@@ -1,7 +1,7 @@
 package zabra.tools.access;
 
 import java.io.IOException;
-import zabra.server.reports.AccessReports;
+import zabra.admin.reports.AccessReports;
 
 /** The tree as the servers have it now. */
 public interface ZnodeTree {

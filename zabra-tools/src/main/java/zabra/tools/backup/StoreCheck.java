@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import zabra.server.reports.ServerFacts;
+import zabra.admin.reports.ServerFacts;
 import zabra.storage.FailureText;
 import zabra.tools.keys.BackupKeys;
 

@@ -2,6 +2,7 @@ package zabra.tools.check;
 
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.findings.FindingKind;
 import zabra.peer.access.StoredAccess;
 import zabra.peer.access.TreeRules;
 import zabra.peer.tenant.LimitText;
@@ -9,7 +10,6 @@ import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.Paths;
 import zabra.server.checklist.RootAcl;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.FindingKind;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import zabra.admin.findings.FindingKind;
 import zabra.server.capacity.CapacityKind;
 import zabra.server.capacity.DiskCapacity;
 import zabra.server.capacity.TreeCapacity;
@@ -13,7 +14,6 @@ import zabra.server.capacity.Usage;
 import zabra.server.config.DataDirs;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.FindingKind;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.PrepareOptions;
 

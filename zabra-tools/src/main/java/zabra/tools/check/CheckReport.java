@@ -6,10 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
 import zabra.json.JsonObject;
-import zabra.server.findings.Finding;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
 
 /** Collects findings in order, and prints them as text or JSON. Not thread-safe. */
 public final class CheckReport {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.findings.FindingKind;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.config.ConfigException;
@@ -16,7 +17,6 @@ import zabra.server.config.ConfigRisk;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
-import zabra.server.findings.FindingKind;
 
 /** Checks whether a server would start with a {@code zoo.cfg}. */
 final class ConfigCheck {

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.admin.findings.FindingKind;
 import zabra.server.config.AppliedSetting;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.data.OwnerProcess;
-import zabra.server.findings.FindingKind;
 
 /** Reports settings that a running ZooKeeper has only on its command line. */
 record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckReport report) {

@@ -3,9 +3,9 @@ package zabra.tools.check;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import zabra.admin.findings.FindingKind;
 import zabra.server.config.LoadedConfig;
 import zabra.server.data.OwnerProcess;
-import zabra.server.findings.FindingKind;
 
 /** Reports a blocker if ZooKeeper verifies the host names of other servers and Zabra would not. */
 final class HostNameCheck {

@@ -2,7 +2,7 @@ package zabra.tools.check;
 
 import java.util.Comparator;
 import java.util.List;
-import zabra.server.findings.FindingKind;
+import zabra.admin.findings.FindingKind;
 import zabra.tools.connect.ServerProbe;
 
 /** Says which server a migration replaces next, or that the migration is done. */

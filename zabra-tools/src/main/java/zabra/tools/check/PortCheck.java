@@ -2,9 +2,9 @@ package zabra.tools.check;
 
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.findings.FindingKind;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
-import zabra.server.findings.FindingKind;
 import zabra.server.start.NeededPort;
 
 /**

@@ -6,13 +6,13 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.List;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.survey.ClientAddresses;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
-import zabra.server.findings.FindingKind;
-import zabra.server.survey.ClientAddresses;
 
 /**
  * Checks that another server accepts the connections that {@code sslQuorum} chooses. No four-letter

@@ -1,11 +1,11 @@
 package zabra.tools.check;
 
 import java.util.Optional;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.Finding;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
 
 /** Checks that the configuration enables the features that the data uses. */
 final class RequiredSettingsCheck {

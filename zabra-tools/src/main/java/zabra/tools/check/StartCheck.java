@@ -1,5 +1,8 @@
 package zabra.tools.check;
 
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.survey.ClientAddresses;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.sasl.QuorumLogins;
@@ -8,12 +11,9 @@ import zabra.network.tls.TlsException;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
 import zabra.server.ports.ServerLogins;
 import zabra.server.start.StartTrial;
 import zabra.server.start.StartTrial.Step;
-import zabra.server.survey.ClientAddresses;
 
 /** Reports the {@link StartTrial}, and checks that clients can log in. */
 final class StartCheck {

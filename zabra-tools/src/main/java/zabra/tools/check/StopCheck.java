@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import zabra.server.findings.Finding;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.findings.FindingKind;
-import zabra.server.findings.StopRule;
-import zabra.server.verdict.Judge;
-import zabra.server.verdict.StopVerdict;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.findings.StopRule;
+import zabra.admin.verdict.Judge;
+import zabra.admin.verdict.StopVerdict;
 
 /**
  * Puts the verdict of the {@link Judge} into the report of a check.

@@ -13,6 +13,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.AdminException.Kind;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Operation;
+import zabra.admin.operations.Operations;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.ReportSource;
+import zabra.admin.survey.Route;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.consensus.quorum.Member;
@@ -20,14 +28,6 @@ import zabra.consensus.quorum.Membership;
 import zabra.json.JsonReader;
 import zabra.peer.port.AdminRequests;
 import zabra.protocol.Printable;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.AdminException.Kind;
-import zabra.server.operations.Call;
-import zabra.server.operations.Operation;
-import zabra.server.operations.Operations;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.ReportSource;
-import zabra.server.survey.Route;
 
 /**
  * How commands ask and command servers. It finds the members, and chooses the route to each: the

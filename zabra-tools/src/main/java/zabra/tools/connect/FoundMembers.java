@@ -2,10 +2,10 @@ package zabra.tools.connect;
 
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.survey.ClientAddresses;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.Roster;
 import zabra.consensus.quorum.Membership;
-import zabra.server.survey.ClientAddresses;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.Roster;
 
 /**
  * What a command has found out about the servers.

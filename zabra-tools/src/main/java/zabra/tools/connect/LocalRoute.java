@@ -3,16 +3,16 @@ package zabra.tools.connect;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Envelope;
+import zabra.admin.operations.LocalRequest;
+import zabra.admin.operations.Operations;
+import zabra.admin.operations.RelayPath;
+import zabra.admin.reports.Reports;
+import zabra.admin.survey.Route;
 import zabra.json.JsonRecords;
 import zabra.network.client.LocalSocket;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Call;
-import zabra.server.operations.Envelope;
-import zabra.server.operations.LocalRequest;
-import zabra.server.operations.Operations;
-import zabra.server.operations.RelayPath;
-import zabra.server.reports.Reports;
-import zabra.server.survey.Route;
 
 /**
  * Runs operations through the server on this machine. Only a release before 0.5.0 needs a session

@@ -11,13 +11,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Call;
+import zabra.admin.survey.Survey;
 import zabra.client.ConnectString;
 import zabra.network.client.LocalSocket;
 import zabra.server.config.DataDirs;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Call;
 import zabra.server.ports.LocalAccess;
-import zabra.server.survey.Survey;
 import zabra.storage.DirectoryLock;
 import zabra.tools.data.DataLocation;
 

@@ -14,17 +14,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.ServerFacts;
+import zabra.admin.survey.ClientAddresses;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.Roster;
+import zabra.admin.survey.Roster.Sighting;
+import zabra.admin.survey.Route;
+import zabra.admin.survey.Survey;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Operations;
-import zabra.server.reports.ServerFacts;
-import zabra.server.survey.ClientAddresses;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.Roster;
-import zabra.server.survey.Roster.Sighting;
-import zabra.server.survey.Route;
-import zabra.server.survey.Survey;
 
 /**
  * One search for the members. It asks the client addresses by four-letter words, because a relay

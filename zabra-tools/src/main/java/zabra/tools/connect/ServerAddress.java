@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import zabra.admin.survey.ClientAddresses;
 import zabra.consensus.quorum.Member;
 import zabra.network.client.ClientPortOptions;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.survey.ClientAddresses;
 
 /**
  * The client address of a server.

@@ -5,20 +5,20 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.AdminException.Kind;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Envelope;
+import zabra.admin.operations.Operations;
+import zabra.admin.operations.RelayPath;
+import zabra.admin.survey.Roster;
+import zabra.admin.survey.Survey;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.SessionState;
 import zabra.client.ZabraClient;
 import zabra.json.JsonRecords;
 import zabra.peer.port.AdminRequests;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.AdminException.Kind;
-import zabra.server.operations.Call;
-import zabra.server.operations.Envelope;
-import zabra.server.operations.Operations;
-import zabra.server.operations.RelayPath;
-import zabra.server.survey.Roster;
-import zabra.server.survey.Survey;
 
 /** A session in which a command runs operations. It opens when it is needed. Thread-safe. */
 final class ServerSession implements AutoCloseable {

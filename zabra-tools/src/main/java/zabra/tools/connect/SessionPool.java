@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Call;
+import zabra.admin.survey.Survey;
 import zabra.client.ConnectString;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Call;
-import zabra.server.survey.Survey;
 
 /** The sessions of one command at client ports. Thread-safe. */
 final class SessionPool implements AutoCloseable {

@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Obstacle;
+import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.server.findings.FindingKind;
-import zabra.server.survey.EnsembleStatus;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Obstacle;
-import zabra.server.verdict.Judge;
 
 /**
  * Makes one change: waits until a new server has caught up, sends the change, and waits until the

@@ -2,8 +2,8 @@ package zabra.tools.ensemble;
 
 import java.io.IOException;
 import java.util.Optional;
+import zabra.admin.survey.EnsembleStatus;
 import zabra.consensus.quorum.Member;
-import zabra.server.survey.EnsembleStatus;
 
 /** Reads the status of a running ensemble, and changes its members. */
 public interface EnsembleAdmin {

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.findings.StopRule;
+import zabra.admin.survey.ClientAddresses;
+import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.server.findings.Finding;
-import zabra.server.findings.FindingKind;
-import zabra.server.findings.StopRule;
-import zabra.server.survey.ClientAddresses;
-import zabra.server.survey.EnsembleStatus;
-import zabra.server.survey.MemberStatus;
-import zabra.server.verdict.Judge;
 
 /** The explanations and warnings that {@code zabra ensemble} prints. */
 final class EnsembleMessages {

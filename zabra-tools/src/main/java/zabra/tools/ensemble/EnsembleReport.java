@@ -3,10 +3,10 @@ package zabra.tools.ensemble;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.verdict.Judge;
 import zabra.json.JsonObject;
-import zabra.server.survey.EnsembleStatus;
-import zabra.server.survey.MemberStatus;
-import zabra.server.verdict.Judge;
 import zabra.tools.text.Table;
 
 /** Prints the status of an ensemble as a table or as JSON. */

@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import zabra.admin.export.NodeJson;
 import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
-import zabra.server.export.NodeJson;
 
 /** Prints a state as JSON, an object on each line: the sessions, then the znodes. */
 final class SnapshotJson extends EmptyVisitor {

@@ -7,6 +7,7 @@ import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import zabra.admin.export.NodeJson;
 import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
@@ -14,7 +15,6 @@ import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
-import zabra.server.export.NodeJson;
 import zabra.tools.text.Dates;
 
 /** Formats a transaction as ZooKeeper's tool does, or as JSON. */

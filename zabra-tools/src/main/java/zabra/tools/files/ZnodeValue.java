@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import zabra.admin.export.NodeJson;
 import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 import zabra.protocol.Slice;
-import zabra.server.export.NodeJson;
 import zabra.tools.text.LineDifference;
 
 /**

@@ -6,6 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
+import zabra.admin.operations.AdminException;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.Reports;
+import zabra.admin.survey.Answer;
+import zabra.admin.survey.EnsembleLoad;
+import zabra.admin.survey.Result;
 import zabra.client.ClientException;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
@@ -14,13 +21,6 @@ import zabra.peer.tenant.LimitRule;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
-import zabra.server.operations.AdminException;
-import zabra.server.operations.Call;
-import zabra.server.operations.Operations;
-import zabra.server.reports.Reports;
-import zabra.server.survey.Answer;
-import zabra.server.survey.EnsembleLoad;
-import zabra.server.survey.Result;
 import zabra.tools.connect.AdminClient;
 
 /** Lists and changes the limits of an ensemble. */

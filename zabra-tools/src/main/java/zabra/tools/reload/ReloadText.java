@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.reports.KeyChange;
+import zabra.admin.reports.Reload;
 import zabra.protocol.Printable;
-import zabra.server.config.KeyChange;
-import zabra.server.reports.Reload;
 
 /** The lines of {@code zabra reload}. */
 public final class ReloadText {

@@ -3,10 +3,10 @@ package zabra.tools.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.verdict.Assessment;
+import zabra.admin.verdict.StopVerdict;
 import zabra.protocol.Printable;
-import zabra.server.findings.Finding.Severity;
-import zabra.server.verdict.Assessment;
-import zabra.server.verdict.StopVerdict;
 import zabra.tools.text.Table;
 
 /** Formats the answer of {@code zabra status} for people. */

@@ -3,13 +3,13 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import zabra.admin.export.Node;
 import zabra.client.ClientException;
 import zabra.client.Permissions;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Stat;
-import zabra.server.export.Node;
 
 /**
  * Finds the znodes above a subtree that an undo must look at: the missing ones, the first that

@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import zabra.admin.export.Node;
+import zabra.admin.export.NodeJson;
 import zabra.json.JsonObject;
 import zabra.protocol.Printable;
-import zabra.server.export.Node;
-import zabra.server.export.NodeJson;
 import zabra.tools.files.ZnodeValue;
 
 /** A znode that differs between two moments. One side is null if it did not exist. */

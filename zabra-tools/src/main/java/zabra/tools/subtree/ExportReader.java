@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.zip.CRC32C;
+import zabra.admin.export.ExportWriter;
+import zabra.admin.export.Node;
+import zabra.admin.export.NodeJson;
 import zabra.json.JsonReader;
 import zabra.protocol.Paths;
-import zabra.server.export.ExportWriter;
-import zabra.server.export.Node;
-import zabra.server.export.NodeJson;
 import zabra.storage.EditedLines;
 import zabra.tools.text.TreeOrder;
 

@@ -2,8 +2,8 @@ package zabra.tools.subtree;
 
 import java.io.IOException;
 import java.util.Optional;
+import zabra.admin.export.Node;
 import zabra.protocol.Zxid;
-import zabra.server.export.Node;
 
 /**
  * Notices that the files of an undo end too early, as those of a backup or of a server that has

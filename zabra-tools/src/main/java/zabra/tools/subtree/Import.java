@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import zabra.admin.export.Node;
 import zabra.client.ZabraClient;
 import zabra.protocol.Paths;
-import zabra.server.export.Node;
 
 /**
  * Writes an export into an ensemble. The plan reads the whole file, so a damaged one changes

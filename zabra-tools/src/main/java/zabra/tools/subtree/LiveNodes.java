@@ -3,6 +3,7 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import zabra.admin.export.Node;
 import zabra.client.ClientException;
 import zabra.client.Permissions;
 import zabra.client.Reply;
@@ -12,7 +13,6 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
-import zabra.server.export.Node;
 import zabra.tools.text.TreeOrder;
 
 /**

@@ -5,14 +5,14 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.operations.Arguments;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.Reports;
 import zabra.client.Children;
 import zabra.client.ClientException;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
-import zabra.server.operations.Arguments;
-import zabra.server.operations.Operations;
-import zabra.server.reports.Reports;
 import zabra.tools.connect.AdminClient;
 
 /**

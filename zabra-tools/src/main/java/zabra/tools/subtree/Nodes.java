@@ -3,7 +3,7 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import zabra.server.export.Node;
+import zabra.admin.export.Node;
 import zabra.tools.text.TreeOrder;
 
 /** A stream of znodes in {@link zabra.tools.text.TreeOrder}. One thread. */

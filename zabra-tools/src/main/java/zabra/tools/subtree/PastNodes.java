@@ -3,7 +3,7 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import zabra.server.export.Node;
+import zabra.admin.export.Node;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 

@@ -2,9 +2,9 @@ package zabra.tools.subtree;
 
 import java.io.IOException;
 import java.util.List;
+import zabra.admin.export.Node;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
-import zabra.server.export.Node;
 import zabra.tools.subtree.Step.Action;
 
 /**

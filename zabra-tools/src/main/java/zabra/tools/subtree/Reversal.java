@@ -2,10 +2,10 @@ package zabra.tools.subtree;
 
 import java.io.IOException;
 import java.util.List;
+import zabra.admin.export.Node;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
-import zabra.server.export.Node;
 import zabra.tools.history.Habits;
 import zabra.tools.history.Mistake;
 import zabra.tools.subtree.Step.Action;

@@ -3,13 +3,13 @@ package zabra.tools.subtree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import zabra.admin.export.Node;
 import zabra.client.ClientException;
 import zabra.client.Identity;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
-import zabra.server.export.Node;
 
 /**
  * Tells which ACLs let a session write children, and opens a read-only znode for that session. Only

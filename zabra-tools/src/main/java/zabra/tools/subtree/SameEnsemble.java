@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import zabra.admin.export.Node;
 import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Stat;
-import zabra.server.export.Node;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 

@@ -3,7 +3,7 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.LongStream;
-import zabra.server.export.Node;
+import zabra.admin.export.Node;
 
 /**
  * Remembers which znodes a plan creates, overwrites or deletes, and in which revision. It keeps

@@ -3,7 +3,7 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import zabra.server.export.Node;
+import zabra.admin.export.Node;
 import zabra.tools.files.ZnodeValue;
 
 /**

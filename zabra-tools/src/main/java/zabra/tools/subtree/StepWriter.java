@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import zabra.admin.export.Node;
 import zabra.client.ClientException;
 import zabra.client.CreateMode;
 import zabra.client.MultiException;
@@ -18,7 +19,6 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Paths;
-import zabra.server.export.Node;
 
 /**
  * Makes steps in an ensemble, many in each multi. A step fails if the version of its znode has

@@ -1,7 +1,7 @@
 package zabra.tools.subtree;
 
+import zabra.admin.export.Node;
 import zabra.protocol.snapshot.ZnodeRecord;
-import zabra.server.export.Node;
 import zabra.tools.history.Habits;
 import zabra.tools.history.SortedChanges;
 

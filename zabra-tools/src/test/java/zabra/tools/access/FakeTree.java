@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import zabra.admin.reports.AccessReports.Child;
+import zabra.admin.reports.AccessReports.Children;
+import zabra.admin.reports.AccessReports.Details;
 import zabra.protocol.Paths;
-import zabra.server.reports.AccessReports.Child;
-import zabra.server.reports.AccessReports.Children;
-import zabra.server.reports.AccessReports.Details;
 
 /** The znodes of a test. */
 final class FakeTree implements ZnodeTree {

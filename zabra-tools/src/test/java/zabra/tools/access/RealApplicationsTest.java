@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.admin.reports.AccessReports;
 import zabra.peer.access.Need;
 import zabra.peer.access.RuleText;
 import zabra.peer.access.Rules;
 import zabra.peer.access.UseRecord.Client;
 import zabra.peer.access.UseRecord.Use;
-import zabra.server.reports.AccessReports;
 
 /**
  * Replays real applications that have shared one server. Each file has the application's znodes,

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import zabra.admin.reports.AccessReports;
 import zabra.peer.access.Need;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.RuleText;
@@ -18,7 +19,6 @@ import zabra.peer.access.UseRecord.Client;
 import zabra.peer.access.UseRecord.Use;
 import zabra.protocol.Id;
 import zabra.protocol.Paths;
-import zabra.server.reports.AccessReports;
 
 class SuggestionTest {
     /** Each use is a need and a path. A path that ends with a slash stands for its descendants. */

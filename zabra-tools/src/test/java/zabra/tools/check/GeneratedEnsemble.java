@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.reports.ServerFacts;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.survey.MemberStatus.Obstacle;
 import zabra.consensus.quorum.Membership;
-import zabra.server.findings.FindingKind;
-import zabra.server.reports.ServerFacts;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.survey.MemberStatus.Obstacle;
 
 /** The answers of a random ensemble with random faults, and the truth behind them. */
 final class GeneratedEnsemble {

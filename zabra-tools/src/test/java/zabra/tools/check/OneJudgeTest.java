@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.verdict.Assessment;
+import zabra.admin.verdict.Judge;
 import zabra.json.JsonReader;
 import zabra.server.health.HealthPages;
 import zabra.server.health.Readiness;
 import zabra.server.health.StopWait;
-import zabra.server.survey.EnsembleStatus;
-import zabra.server.survey.MemberStatus;
-import zabra.server.verdict.Assessment;
-import zabra.server.verdict.Judge;
 import zabra.tools.ensemble.EnsembleReport;
 
 /**

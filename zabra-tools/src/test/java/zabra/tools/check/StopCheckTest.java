@@ -9,10 +9,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Membership;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.verdict.Judge;
 
 /** Server 3 of three is down. */
 final class StopCheckTest {

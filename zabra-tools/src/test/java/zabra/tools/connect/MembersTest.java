@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import zabra.admin.survey.ClientAddresses;
+import zabra.admin.survey.Roster;
 import zabra.client.Znode;
 import zabra.consensus.quorum.Membership;
-import zabra.server.survey.ClientAddresses;
-import zabra.server.survey.Roster;
 
 /** No test here opens a connection. */
 final class MembersTest {

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Counters;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.survey.MemberStatus.Obstacle;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
-import zabra.server.survey.EnsembleStatus;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Counters;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.survey.MemberStatus.Obstacle;
 import zabra.tools.ensemble.ChangeRequest.Action;
 
 /** One change from the wish to the ensemble that serves with its new members. */

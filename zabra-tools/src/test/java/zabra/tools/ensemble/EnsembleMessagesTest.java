@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.server.survey.EnsembleStatus;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.verdict.Judge;
 
 /** What the next failure means, before and after a change. */
 class EnsembleMessagesTest {

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.survey.MemberStatus.Counters;
+import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.survey.MemberStatus.Obstacle;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
-import zabra.server.survey.EnsembleStatus;
-import zabra.server.survey.MemberStatus;
-import zabra.server.survey.MemberStatus.Counters;
-import zabra.server.survey.MemberStatus.Mode;
-import zabra.server.survey.MemberStatus.Obstacle;
 
 /** An ensemble whose servers do what a test says, one look after the other. */
 final class FakeEnsemble implements EnsembleAdmin {

@@ -7,12 +7,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.admin.reports.Reports;
+import zabra.admin.survey.Answer;
+import zabra.admin.survey.EnsembleLoad;
+import zabra.admin.survey.Result;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
-import zabra.server.reports.Reports;
-import zabra.server.survey.Answer;
-import zabra.server.survey.EnsembleLoad;
-import zabra.server.survey.Result;
 
 final class LoadTextTest {
     /** Each object begins with these fields, so that a test names only those that matter. */

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import zabra.admin.reports.Reports;
+import zabra.admin.survey.Answer.Located;
 import zabra.json.JsonRecords;
-import zabra.server.reports.Reports;
-import zabra.server.survey.Answer.Located;
 
 final class SessionTextTest {
     private static String line(Map<String, ?> json) {

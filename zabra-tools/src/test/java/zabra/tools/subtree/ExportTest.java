@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.admin.export.Node;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
-import zabra.server.export.Node;
 import zabra.tools.connect.TestServer;
 
 /** Exports of a running server, and what import makes of them. */

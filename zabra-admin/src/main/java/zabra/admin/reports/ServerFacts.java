@@ -1,0 +1,160 @@
+package zabra.admin.reports;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Membership;
+import zabra.json.JsonRecords;
+
+/**
+ * What one server tells {@code zabra status} and the consoles about itself. It names no znode, no
+ * client and no secret. The components are fields of JSON that other releases read, so their names
+ * must stay. Ages are durations, so that the clocks need not agree.
+ *
+ * @param build as in {@code srvr}
+ * @param zone empty if the server names none
+ * @param members the server lines; empty for a standalone server
+ * @param settings those that must be equal on all members
+ * @param findings what the server has found by itself
+ * @param complete whether the backup and the findings could be read
+ * @param accepted the ids in {@code status.accept}
+ */
+public record ServerFacts(
+        long sid,
+        String build,
+        String zone,
+        State state,
+        String members,
+        List<Setting> settings,
+        @JsonRecords.Inline Evidence evidence,
+        List<OwnFinding> findings,
+        boolean complete,
+        List<String> accepted) {
+
+    /** Older evidence supports no prediction. */
+    public static final long EVIDENCE_MILLIS_MAX = 60_000;
+
+    /** A server stops right after a verdict, so a verdict needs newer evidence. */
+    public static final long STOP_EVIDENCE_MILLIS_MAX = 15_000;
+
+    /**
+     * Releases before 0.5.0 tell only the backup.
+     *
+     * @param backup the last backup of this server's files
+     * @param store what that backup has last said about its store
+     * @param links only a leader has them
+     * @param followers the servers that a leader has just heard; empty before release 0.6.0
+     * @param logWaitMillis how long the log has been waiting for its disk
+     * @param ownLine the value of its own server line; empty for a standalone server
+     */
+    public record Evidence(
+            Optional<Backup> backup,
+            Optional<Store> store,
+            List<Link> links,
+            Optional<List<Long>> followers,
+            Optional<Long> logWaitMillis,
+            String ownLine) {
+        public static final Evidence NONE =
+                new Evidence(
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        "");
+    }
+
+    /** Whether the store is ready for a restore. */
+    public record Store(boolean restorable, long ageMillis) {}
+
+    /**
+     * A new connection from one member to the election port or the quorum port of a voter.
+     *
+     * @param problem empty if that voter has answered
+     */
+    public record Link(long from, long to, boolean election, String problem, long ageMillis) {
+        public boolean fails() {
+            return !problem.isEmpty();
+        }
+    }
+
+    /**
+     * The ports that take clients in plain text and with TLS.
+     *
+     * @param waitingFiles whether the server has new certificate files that it does not use yet;
+     *     empty before release 0.6.0
+     */
+    public record Ports(
+            Optional<Integer> plain, Optional<Integer> tls, Optional<Boolean> waitingFiles) {
+
+        public Optional<Integer> of(boolean usesTls) {
+            return usesTls ? tls : plain;
+        }
+    }
+
+    /**
+     * @param role as in {@code srvr}, or {@code looking}
+     * @param whyIdle why the server has no quorum; empty if it has one
+     * @param writeAgeMillis empty if the server has applied no transaction since its start
+     * @param memoryBytes its memory budget
+     * @param ports empty before release 0.5.0
+     * @param time its clock, in milliseconds since 1970; empty before release 0.5.0
+     */
+    public record State(
+            String role,
+            long zxid,
+            int connections,
+            long requests,
+            String whyIdle,
+            Optional<Long> writeAgeMillis,
+            long uptimeMillis,
+            long memoryBytes,
+            Optional<Ports> ports,
+            Optional<Long> time) {}
+
+    public record Setting(String key, String value) {}
+
+    /** The backup has everything that is older than {@code ageMillis}. */
+    public record Backup(long ageMillis, boolean continuous) {
+        /** A daily backup may be a little late. */
+        public static final long SINGLE_MILLIS_MAX = TimeUnit.HOURS.toMillis(25);
+    }
+
+    /** A {@link Finding} as JSON. */
+    public record OwnFinding(String severity, String id, String text, String remedy) {
+        public static OwnFinding of(Finding found) {
+            return new OwnFinding(
+                    found.severity().word(), found.id(), found.text(), found.remedy());
+        }
+
+        public Finding finding() {
+            return new Finding(Finding.Severity.of(severity), id, "", List.of(), text, remedy);
+        }
+    }
+
+    /** Empty for a standalone server, and for lines that this release cannot read. */
+    public Optional<Membership> membership() {
+        try {
+            return Optional.of(members).filter(text -> !text.isBlank()).map(Membership::parse);
+        } catch (InvalidMembershipException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether the server proves its links and its restart. Releases before 0.5.0 do not. */
+    public boolean predicts() {
+        return evidence.logWaitMillis.isPresent();
+    }
+
+    /** Whether the server has not read its disk or its tree in time. */
+    public boolean hasTimedOut() {
+        return !complete && predicts();
+    }
+
+    public boolean hasFound(FindingKind kind) {
+        return findings.stream().anyMatch(one -> one.id.equals(kind.id()));
+    }
+}

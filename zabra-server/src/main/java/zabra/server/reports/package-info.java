@@ -1,2 +1,0 @@
-/** The arguments and replies of the administrative operations, as records. */
-package zabra.server.reports;

@@ -1,8 +1,0 @@
-/**
- * Judges the answers of the members: what is wrong, and which server may stop. It uses no file,
- * socket, thread or clock.
- */
-@NullMarked
-package zabra.server.verdict;
-
-import org.jspecify.annotations.NullMarked;
