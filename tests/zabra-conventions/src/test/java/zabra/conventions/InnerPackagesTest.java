@@ -40,7 +40,7 @@ final class InnerPackagesTest {
                     Map.entry("admin.verdict", "findings reports survey"),
                     Map.entry("server.words", "monitoring config"),
                     Map.entry("server.prometheus", "monitoring"),
-                    Map.entry("server.jmx", "monitoring config log"),
+                    Map.entry("server.jmx", "monitoring config log run"),
                     Map.entry("server.admin", "monitoring config log audit data run"));
 
     private static final String EXCHANGE = "zabra.peer.exchange.";

@@ -3,7 +3,6 @@ package zabra.server.access;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.client.RareLine;
 import zabra.peer.access.AccessState;
 import zabra.peer.access.Refusals;
@@ -11,10 +10,11 @@ import zabra.peer.access.StoredAccess;
 import zabra.peer.port.Clock;
 import zabra.protocol.Printable;
 import zabra.server.events.Timeline;
+import zabra.server.run.Loggers;
 
 /** Logs changes of the rules, and refusals. Thread-safe. */
 final class AccessLog {
-    private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
+    private static final Logger LOG = Loggers.of(AccessLog.class);
 
     /** So many clients get their own line in a minute. */
     private static final int LINES_MAX = 30;

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.operations.Operations;
 import zabra.admin.survey.Route;
 import zabra.peer.Peer;
@@ -15,6 +14,7 @@ import zabra.protocol.Printable;
 import zabra.server.monitoring.LearnerStatus;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.run.Loggers;
 
 /**
  * Finds the servers that serve clients without the enforced rules. A leader asks each learner once
@@ -22,7 +22,7 @@ import zabra.server.monitoring.ServerStatus;
  * #links}.
  */
 final class MemberCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberCheck.class);
+    private static final Logger LOG = Loggers.of(MemberCheck.class);
 
     /** A server that stops, or one lost call, is no reason for an alarm. */
     private static final int FAILURES_MIN = 2;

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.reports.AccessReports;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.UseRecord;
+import zabra.server.run.Loggers;
 import zabra.storage.DurableFiles;
 
 /**
@@ -21,7 +21,7 @@ import zabra.storage.DurableFiles;
  * time.
  */
 public final class RecordFile {
-    private static final Logger LOG = LoggerFactory.getLogger(RecordFile.class);
+    private static final Logger LOG = Loggers.of(RecordFile.class);
     private static final String NAME = "access.json";
 
     /**

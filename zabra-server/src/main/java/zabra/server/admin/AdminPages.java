@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpCall;
 import zabra.network.http.HttpPage;
@@ -20,11 +19,12 @@ import zabra.server.monitoring.JvmEnvironment;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ReportTooLargeException;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.run.Loggers;
 import zabra.tree.watch.WatchSummary;
 
 /** Answers the commands below {@code /commands}, and lists them there. Thread-safe. */
 public final class AdminPages implements HttpPage {
-    private static final Logger LOG = LoggerFactory.getLogger(AdminPages.class);
+    private static final Logger LOG = Loggers.of(AdminPages.class);
     private static final String HTML = "text/html; charset=utf-8";
     private static final String MASK_WANTED = "setTraceMask requires long traceMask argument";
     private static final int OK = 200;

@@ -5,15 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.json.JsonReader;
 import zabra.network.http.HttpCall;
 import zabra.server.monitoring.ClientControl;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.run.Loggers;
 
 /** Runs {@code shed_connections}: it disconnects each client with a given probability. */
 final class ShedCommand {
-    private static final Logger LOG = LoggerFactory.getLogger(ShedCommand.class);
+    private static final Logger LOG = Loggers.of(ShedCommand.class);
     private static final int BODY_BYTES_MAX = 4096;
     private static final int BAD_REQUEST = 400;
     private static final int WRONG_METHOD = 405;

@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.http.HttpCall;
 import zabra.protocol.Zxid;
 import zabra.server.config.AdminConfig;
 import zabra.server.data.AdminSnapshots;
+import zabra.server.run.Loggers;
 
 /** Runs the admin commands {@code snapshot} and {@code restore}. */
 final class StateCommands {
-    private static final Logger LOG = LoggerFactory.getLogger(StateCommands.class);
+    private static final Logger LOG = Loggers.of(StateCommands.class);
 
     private static final int OK = 200;
     private static final int WRONG_METHOD = 405;

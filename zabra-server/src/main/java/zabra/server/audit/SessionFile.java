@@ -14,9 +14,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.peer.port.Clock;
 import zabra.protocol.Id;
+import zabra.server.run.Loggers;
 import zabra.storage.DurableFiles;
 
 /**
@@ -25,7 +25,7 @@ import zabra.storage.DurableFiles;
  * is dropped.
  */
 public final class SessionFile implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SessionFile.class);
+    private static final Logger LOG = Loggers.of(SessionFile.class);
     private static final String NAME = "sessions.jsonl";
     private static final String OLD_NAME = "sessions.old.jsonl";
     private static final long BYTES_MAX = 8 << 20;

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
 import zabra.peer.port.Clock;
+import zabra.server.run.Loggers;
 import zabra.storage.DurableFiles;
 
 /**
@@ -20,7 +20,7 @@ import zabra.storage.DurableFiles;
  * so a restored tree begins without a backup. Thread-safe.
  */
 final class LastBackup {
-    private static final Logger LOG = LoggerFactory.getLogger(LastBackup.class);
+    private static final Logger LOG = Loggers.of(LastBackup.class);
     private static final Pattern TEXT = Pattern.compile("(\\d{1,18}) (continuous|single)\n");
 
     /** A continuous backup reports every few seconds, and the disk is that of the server. */

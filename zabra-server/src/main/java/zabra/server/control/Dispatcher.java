@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.AdminException.Kind;
 import zabra.admin.operations.Call;
@@ -25,6 +24,7 @@ import zabra.peer.port.AdminRequests;
 import zabra.protocol.Printable;
 import zabra.server.audit.AuditLog;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.run.Loggers;
 import zabra.tree.prepare.AskedChange;
 
 /**
@@ -33,7 +33,7 @@ import zabra.tree.prepare.AskedChange;
  */
 public final class Dispatcher {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+    private static final Logger LOG = Loggers.of(Dispatcher.class);
 
     /** An operation goes on after its caller has given up, so the wait for a turn has an end. */
     private static final int TURN_SECONDS = 10;

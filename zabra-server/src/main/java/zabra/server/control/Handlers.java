@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.AdminException.Kind;
 import zabra.admin.operations.Operation;
@@ -41,13 +40,14 @@ import zabra.server.load.TreeReports;
 import zabra.server.metrics.ChartSamples;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.reload.Reloader;
+import zabra.server.run.Loggers;
 import zabra.server.words.MonitorReport;
 import zabra.tree.DataTree;
 
 /** Connects each of the {@link Operations} with the part of the server that does the work. */
 public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Handlers.class);
+    private static final Logger LOG = Loggers.of(Handlers.class);
 
     /** The facts are incomplete if the disk takes longer. A command waits two seconds. */
     private static final long FACTS_MILLIS = 1_500;

@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Envelope;
 import zabra.json.JsonObject;
 import zabra.peer.network.MemberCalls;
+import zabra.server.run.Loggers;
 
 /**
  * Carries JSON requests to the services of other members, at their quorum ports. Thread-safe.
@@ -27,7 +27,7 @@ import zabra.peer.network.MemberCalls;
  * TLS nor SASL.
  */
 public final class MemberRequests {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberRequests.class);
+    private static final Logger LOG = Loggers.of(MemberRequests.class);
     private static final Pattern CALL = Pattern.compile("(run|fetch) (\\d{1,18}) ([0-9a-f-]{36})");
     private static final int FETCH_MILLIS = 2_500;
 

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.port.Clock;
+import zabra.server.run.Loggers;
 
 /**
  * Disconnects the clients that {@link RebalancePolicy} says should move, once a second: always, or
  * after an operator has asked for it, until no more have to move.
  */
 public final class ClientRebalancer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClientRebalancer.class);
+    private static final Logger LOG = Loggers.of(ClientRebalancer.class);
 
     private final RebalancePolicy spread = new RebalancePolicy();
     private final ClientListener listener;

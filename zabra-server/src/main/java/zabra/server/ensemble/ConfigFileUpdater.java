@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
 import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
+import zabra.server.run.Loggers;
 
 /**
  * Writes the members of the ensemble into {@code zoo.cfg} when they change. The server also stores
  * them in its data directory, so a failure is only logged.
  */
 public final class ConfigFileUpdater implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigFileUpdater.class);
+    private static final Logger LOG = Loggers.of(ConfigFileUpdater.class);
 
     private final Path file;
     private final EnsembleConfig configured;

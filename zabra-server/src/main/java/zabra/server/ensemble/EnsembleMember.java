@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
@@ -46,10 +45,11 @@ import zabra.server.data.ServerStorage;
 import zabra.server.events.QuorumMonitor;
 import zabra.server.events.ServerEvents;
 import zabra.server.run.Fatal;
+import zabra.server.run.Loggers;
 
 /** Connects a server to its ensemble: the options of Zab, the quorum port and the election port. */
 public final class EnsembleMember {
-    private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
+    private static final Logger LOG = Loggers.of(EnsembleMember.class);
 
     /** How long an election waits for the remaining votes. */
     private static final int ELECTION_WAIT_MILLIS = 200;

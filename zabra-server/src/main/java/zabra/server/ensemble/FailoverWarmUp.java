@@ -2,15 +2,15 @@ package zabra.server.ensemble;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.peer.rehearsal.Rehearsal;
+import zabra.server.run.Loggers;
 
 /**
  * Runs one failover in memory, in the background, so that the JVM has loaded that code before a
  * real election. If it fails, the first election is only slower.
  */
 final class FailoverWarmUp {
-    private static final Logger LOG = LoggerFactory.getLogger(FailoverWarmUp.class);
+    private static final Logger LOG = Loggers.of(FailoverWarmUp.class);
 
     /** Once in a process is enough, however many servers it has. */
     private static final AtomicBoolean BEGUN = new AtomicBoolean();

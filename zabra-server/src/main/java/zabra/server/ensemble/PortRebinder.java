@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientListener;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.ports.ClientPorts;
+import zabra.server.run.Loggers;
 
 /** Moves the ports of this server when a change of the membership gives it other addresses. */
 public final class PortRebinder implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PortRebinder.class);
+    private static final Logger LOG = Loggers.of(PortRebinder.class);
     private static final long PAUSE_NANOS = 1_000_000_000;
 
     private final long sid;

@@ -3,20 +3,20 @@ package zabra.server.events;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.zab.Role;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.port.Clock;
 import zabra.peer.stats.Distribution;
 import zabra.server.monitoring.MetricTable;
 import zabra.server.monitoring.ServerStatus.Sizes;
+import zabra.server.run.Loggers;
 
 /**
  * Counts and logs the elections, outages and proposals of a member. The replica thread writes. Any
  * thread reads, and may see numbers of slightly different moments.
  */
 public final class EnsembleStats {
-    private static final Logger LOG = LoggerFactory.getLogger(EnsembleStats.class);
+    private static final Logger LOG = Loggers.of(EnsembleStats.class);
 
     private final Clock clock;
     private final Distribution elections = new Distribution();

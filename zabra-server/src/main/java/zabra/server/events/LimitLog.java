@@ -4,15 +4,15 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.client.RareLine;
 import zabra.peer.limits.Limit;
 import zabra.peer.port.Clock;
 import zabra.peer.read.ReplySizes;
+import zabra.server.run.Loggers;
 
 /** Counts how often clients reach each limit, and logs it without flooding the log. Any thread. */
 public final class LimitLog {
-    private static final Logger LOG = LoggerFactory.getLogger(LimitLog.class);
+    private static final Logger LOG = Loggers.of(LimitLog.class);
     private static final String MORE_MEMORY = "give this server more memory";
 
     private final Map<Limit, RareLine> lines = new EnumMap<>(Limit.class);

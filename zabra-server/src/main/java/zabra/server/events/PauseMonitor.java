@@ -3,13 +3,13 @@ package zabra.server.events;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.peer.stats.Distribution;
 import zabra.server.config.PauseConfig;
+import zabra.server.run.Loggers;
 
 /** Measures pauses of the JVM: a thread sleeps repeatedly, and records how late it wakes up. */
 final class PauseMonitor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PauseMonitor.class);
+    private static final Logger LOG = Loggers.of(PauseMonitor.class);
 
     private final PauseConfig config;
     private final LongSupplier collectionMillis;

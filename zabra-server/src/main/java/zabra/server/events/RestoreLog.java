@@ -2,10 +2,10 @@ package zabra.server.events;
 
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import zabra.consensus.zab.ZabState;
 import zabra.protocol.Zxid;
+import zabra.server.run.Loggers;
 import zabra.storage.RestoreMark;
 
 /**
@@ -13,7 +13,7 @@ import zabra.storage.RestoreMark;
  * calls it after {@link #begin}.
  */
 public final class RestoreLog {
-    private static final Logger LOG = LoggerFactory.getLogger(RestoreLog.class);
+    private static final Logger LOG = Loggers.of(RestoreLog.class);
 
     /** A restore skips about 1,000 epochs or more, and an election skips few. */
     private static final long SKIPPED_EPOCHS = 500;

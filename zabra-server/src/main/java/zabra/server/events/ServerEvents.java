@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Abstention;
@@ -32,11 +31,12 @@ import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 import zabra.server.audit.AuditLog;
 import zabra.server.audit.SessionFile;
 import zabra.server.config.MonitorConfig;
+import zabra.server.run.Loggers;
 import zabra.tree.acl.EnsembleAuthProvider.Meant;
 
 /** Logs and counts what the peer reports. */
 public final class ServerEvents implements PeerEvents {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerEvents.class);
+    private static final Logger LOG = Loggers.of(ServerEvents.class);
 
     /** One wrong znode makes every later digest wrong. */
     private static final long MISMATCH_PAUSE_MILLIS = 60_000;

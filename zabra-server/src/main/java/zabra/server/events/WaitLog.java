@@ -4,14 +4,14 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.client.RareLine;
 import zabra.peer.limits.Wait;
 import zabra.peer.port.Clock;
+import zabra.server.run.Loggers;
 
 /** Counts how long the replica waits for each thing, and logs long waits. Any thread. */
 public final class WaitLog {
-    private static final Logger LOG = LoggerFactory.getLogger(WaitLog.class);
+    private static final Logger LOG = Loggers.of(WaitLog.class);
     private static final long LONG_MILLIS = 1_000;
 
     private final Map<Wait, RareLine> lines = new EnumMap<>(Wait.class);

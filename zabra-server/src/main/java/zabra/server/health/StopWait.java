@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.findings.StopRule;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Mode;
@@ -17,6 +16,7 @@ import zabra.admin.survey.Survey;
 import zabra.admin.verdict.Judge;
 import zabra.admin.verdict.StopVerdict;
 import zabra.consensus.quorum.Membership;
+import zabra.server.run.Loggers;
 
 /**
  * Keeps a voter serving after it was asked to stop, while the {@link Judge} says that the stop
@@ -28,7 +28,7 @@ import zabra.consensus.quorum.Membership;
  * several were asked and others stay, the one with the highest number stops first.
  */
 public final class StopWait {
-    private static final Logger LOG = LoggerFactory.getLogger(StopWait.class);
+    private static final Logger LOG = Loggers.of(StopWait.class);
 
     /** No server is ready during an election. An election ends within this many checks. */
     static final int ELECTION_ROUNDS = 6;

@@ -5,15 +5,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.peer.ConnectionThrottle;
 import zabra.peer.limits.AdmissionLimits;
 import zabra.server.monitoring.RuntimeLimits;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.run.Loggers;
 
 /** Limits that can be set by JMX while the server runs. */
 final class LimitAttributes {
-    private static final Logger LOG = LoggerFactory.getLogger(LimitAttributes.class);
+    private static final Logger LOG = Loggers.of(LimitAttributes.class);
 
     private final Bean bean;
     private final ServerStatus status;

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.server.config.ServerConfig;
 import zabra.server.log.LogLevels;
@@ -16,6 +15,7 @@ import zabra.server.monitoring.ClientControl;
 import zabra.server.monitoring.LearnerStatus;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.run.Loggers;
 
 /**
  * Registers a server's beans under ZooKeeper's names, which change with the role. Connections
@@ -23,7 +23,7 @@ import zabra.server.monitoring.ServerStatus;
  * work runs on a separate thread.
  */
 public final class ServerBeans implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerBeans.class);
+    private static final Logger LOG = Loggers.of(ServerBeans.class);
     private static final String DOMAIN = "org.apache.ZooKeeperService:name0=";
 
     /** The name that older logback versions used. Tools still ask for it. */

@@ -2,16 +2,16 @@ package zabra.server.load;
 
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.peer.tenant.LimitText;
 import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.Printable;
 import zabra.server.events.Timeline;
+import zabra.server.run.Loggers;
 
 /** Logs the limits of tenants when they change. */
 public record TenantLimitLog(TenantLimits limits, Timeline timeline) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TenantLimitLog.class);
+    private static final Logger LOG = Loggers.of(TenantLimitLog.class);
 
     public void start() {
         limits.onChange(this::log);

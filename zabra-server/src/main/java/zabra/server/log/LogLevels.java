@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
+import zabra.server.run.Loggers;
 
 /**
  * Reads and changes logback's levels when an operator asks. A restart forgets changes. Any thread.
  */
 public final class LogLevels {
-    private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(LogLevels.class);
+    private static final org.slf4j.Logger LOG = Loggers.of(LogLevels.class);
 
     /** Makes a logger inherit its parent's level again. */
     private static final String INHERITED = "DEFAULT";

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
 import zabra.network.client.ClientPortOptions;
 import zabra.network.tls.Caller;
@@ -15,12 +14,13 @@ import zabra.network.tls.TlsPort;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.TlsConfig;
 import zabra.server.monitoring.MetricTable;
+import zabra.server.run.Loggers;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
 
 /** The ports where clients connect, by plain text and by TLS. */
 public final class ClientPorts {
-    private static final Logger LOG = LoggerFactory.getLogger(ClientPorts.class);
+    private static final Logger LOG = Loggers.of(ClientPorts.class);
 
     private final ClientPortOptions plain;
     private volatile TlsConfig tls;

@@ -9,7 +9,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.survey.ReportSource;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.EventLoops;
@@ -46,13 +45,14 @@ import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
 import zabra.server.prometheus.PrometheusReport;
 import zabra.server.run.Fatal;
+import zabra.server.run.Loggers;
 
 /**
  * The HTTP ports: health, metrics, the admin server and the console. The first two open before the
  * data is loaded and close last, so a supervisor always gets an answer.
  */
 public final class HttpPorts implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(HttpPorts.class);
+    private static final Logger LOG = Loggers.of(HttpPorts.class);
 
     /** Supervisors and monitors are few. */
     private static final int HANDSHAKES_MAX = 64;

@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
 import zabra.network.client.LocalSocket;
 import zabra.server.audit.AuditLog;
+import zabra.server.run.Loggers;
 
 /** Opens the socket at which the server's system user is the super user, and records its use. */
 public final class LocalAccess {
     /** The first choice: programs that copy a data directory may fail on a socket. */
     public static final Path TEMPORARY = Path.of("/tmp");
 
-    private static final Logger LOG = LoggerFactory.getLogger(LocalAccess.class);
+    private static final Logger LOG = Loggers.of(LocalAccess.class);
 
     private LocalAccess() {}
 

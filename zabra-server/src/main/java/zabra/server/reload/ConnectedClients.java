@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
 import zabra.network.client.Credentials;
 import zabra.network.client.RecentClients;
@@ -16,6 +15,7 @@ import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
 import zabra.protocol.Printable;
 import zabra.server.capacity.ClientCapacity;
+import zabra.server.run.Loggers;
 import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
 import zabra.tree.acl.SanAuthProvider;
@@ -26,7 +26,7 @@ import zabra.tree.acl.X509AuthProvider;
  * looks at each connection, so it runs only after a change. Thread-safe.
  */
 public final class ConnectedClients {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectedClients.class);
+    private static final Logger LOG = Loggers.of(ConnectedClients.class);
     private static final int LINES_MAX = 100;
     private static final Set<String> CERTIFIED =
             Set.of(X509AuthProvider.SCHEME, SanAuthProvider.SCHEME);

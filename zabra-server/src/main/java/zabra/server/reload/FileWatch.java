@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.operations.AdminException;
 import zabra.admin.reports.KeyChange;
 import zabra.admin.reports.Reload;
 import zabra.network.timer.PeriodicTask;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
+import zabra.server.run.Loggers;
 
 /**
  * With {@code config.watch}, reloads when the files have changed, and tries again after a refusal.
  */
 public final class FileWatch implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(FileWatch.class);
+    private static final Logger LOG = Loggers.of(FileWatch.class);
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     /** A refused reload may have asked the other members, or the KDC. */

@@ -9,7 +9,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.admin.operations.AdminException;
 import zabra.admin.reports.KeyChange;
 import zabra.admin.reports.Reload;
@@ -20,6 +19,7 @@ import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.ServerConfig;
 import zabra.server.forecast.Forecast;
+import zabra.server.run.Loggers;
 import zabra.server.start.PresentSettings;
 import zabra.server.start.StartInputs;
 import zabra.storage.FailureText;
@@ -30,7 +30,7 @@ import zabra.storage.StorageException;
  * Thread-safe.
  */
 public final class Reloader {
-    private static final Logger LOG = LoggerFactory.getLogger(Reloader.class);
+    private static final Logger LOG = Loggers.of(Reloader.class);
     private static final int TURN_SECONDS = 3;
 
     private final long sid;

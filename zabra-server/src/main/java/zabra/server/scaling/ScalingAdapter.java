@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.http.KubernetesApi;
@@ -17,10 +16,11 @@ import zabra.server.config.StatefulSetConfig;
 import zabra.server.monitoring.LearnerStatus;
 import zabra.server.monitoring.QuorumStatus;
 import zabra.server.monitoring.ServerStatus;
+import zabra.server.run.Loggers;
 
 /** Gives {@link VoterScaling} the state of the running peer, and proposes its changes. */
 public final class ScalingAdapter implements VoterScaling.Ensemble {
-    private static final Logger LOG = LoggerFactory.getLogger(ScalingAdapter.class);
+    private static final Logger LOG = Loggers.of(ScalingAdapter.class);
 
     private final Peer peer;
     private final QuorumStatus status;

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.http.KubernetesApi;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.server.config.StatefulSetConfig;
+import zabra.server.run.Loggers;
 
 /**
  * Follows the number of replicas of a StatefulSet. The leader adds and removes one voter at a time.
@@ -22,7 +22,7 @@ import zabra.server.config.StatefulSetConfig;
  * the server.
  */
 public final class VoterScaling implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(VoterScaling.class);
+    private static final Logger LOG = Loggers.of(VoterScaling.class);
     private static final int PERIOD_MILLIS = 2_000;
 
     /** The ensemble, as this server knows it. */
