@@ -18,13 +18,13 @@ import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.network.tls.Certificates;
 import zabra.server.PeerLimits;
-import zabra.server.checklist.RootAcl;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.run.ServerExit;
-import zabra.server.start.StartInputs;
-import zabra.server.start.StartTrial;
-import zabra.server.start.StartTrial.Step;
+import zabra.server.selfcheck.checklist.RootAcl;
+import zabra.server.serving.start.StartInputs;
+import zabra.server.serving.start.StartTrial;
+import zabra.server.serving.start.StartTrial.Step;
 import zabra.storage.StorageException;
 import zabra.tools.check.ConfigSummary;
 

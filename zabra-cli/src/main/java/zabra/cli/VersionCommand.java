@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
-import zabra.server.monitoring.ServerVersion;
+import zabra.server.telemetry.status.ServerVersion;
 
 /** Which build this is. */
 @Command(name = "version", description = "Prints the version and the build.")

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import zabra.server.ZabraServer;
-import zabra.server.audit.AuditLog;
-import zabra.server.ports.LocalAccess;
+import zabra.server.serving.ports.LocalAccess;
+import zabra.server.telemetry.audit.AuditLog;
 
 /** The system user of a server is its super user, and an ACL makes no administrator. */
 @Tag("slow")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.server.ZabraServer;
-import zabra.server.ports.LocalAccess;
+import zabra.server.serving.ports.LocalAccess;
 
 /** The server checks who connects, even if the file's mode lets everybody in. */
 @Timeout(60)

@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
+import zabra.server.administration.control.Caller;
+import zabra.server.administration.control.Dispatcher;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.control.Caller;
-import zabra.server.control.Dispatcher;
-import zabra.server.ports.HttpPorts;
 import zabra.server.run.Fatal;
-import zabra.server.scaling.VoterScaling;
+import zabra.server.serving.ports.HttpPorts;
+import zabra.server.serving.scaling.VoterScaling;
 
 /**
  * The steps that let a server stop without a failover and without losing replies. A failed server

@@ -5,12 +5,12 @@ import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
 import zabra.peer.limits.MemoryLimits;
 import zabra.server.config.ServerConfig;
-import zabra.server.ensemble.EnsembleMember;
-import zabra.server.ports.ClientPorts;
-import zabra.server.ports.HttpPorts;
 import zabra.server.run.SnapshotThread;
-import zabra.server.start.PresentSettings;
-import zabra.server.start.StartInputs;
+import zabra.server.serving.ensemble.EnsembleMember;
+import zabra.server.serving.ports.ClientPorts;
+import zabra.server.serving.ports.HttpPorts;
+import zabra.server.serving.start.PresentSettings;
+import zabra.server.serving.start.StartInputs;
 import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.X509AuthProvider;
 

@@ -15,7 +15,7 @@ import zabra.server.config.ReaperConfig;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SessionConfig;
-import zabra.server.metrics.ConfiguredLimits;
+import zabra.server.selfcheck.metrics.ConfiguredLimits;
 import zabra.tree.prepare.PrepareOptions;
 
 /** Derives the options of a peer and its memory budget from the configuration. */

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientPortOptions;
 import zabra.peer.port.Clock;
-import zabra.server.audit.AuditLog;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
+import zabra.server.telemetry.audit.AuditLog;
 
 /**
  * By default the audit log and the server's log share standard output, and so they hang together.

@@ -24,8 +24,8 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.NumericKeys;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.StartException;
-import zabra.server.start.StartTrial;
-import zabra.server.start.StartTrial.Step;
+import zabra.server.serving.start.StartTrial;
+import zabra.server.serving.start.StartTrial.Step;
 
 /** At each end of the range of a numeric key an ensemble works, or the key is refused. */
 @Tag("slow")

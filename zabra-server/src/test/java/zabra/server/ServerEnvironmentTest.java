@@ -20,7 +20,7 @@ import zabra.network.client.ClientPortOptions;
 import zabra.protocol.ErrorCode;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
-import zabra.server.events.ManualClock;
+import zabra.server.telemetry.events.ManualClock;
 import zabra.storage.Disk;
 import zabra.storage.SimulatedDisk;
 

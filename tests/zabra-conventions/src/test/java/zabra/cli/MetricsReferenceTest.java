@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.conventions.ReferencePage;
-import zabra.server.metrics.DeclaredMetrics;
-import zabra.server.monitoring.MetricList;
-import zabra.server.monitoring.MetricTable.Declaration;
-import zabra.server.prometheus.PrometheusReport;
+import zabra.server.selfcheck.metrics.DeclaredMetrics;
+import zabra.server.telemetry.status.MetricList;
+import zabra.server.telemetry.status.MetricTable.Declaration;
+import zabra.server.views.prometheus.PrometheusReport;
 
 /** The tables of the page come from the declarations, and a running leader has those metrics. */
 @Timeout(180)

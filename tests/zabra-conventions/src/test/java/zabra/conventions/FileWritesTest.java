@@ -51,7 +51,7 @@ final class FileWritesTest {
             Set.of(
                     // They lock a file, append to one, or make one that must not exist yet.
                     "zabra.storage.DirectoryLock",
-                    "zabra.server.audit.SessionFile",
+                    "zabra.server.telemetry.audit.SessionFile",
                     "zabra.tools.files.LogTool",
                     "zabra.tools.status.Bundle",
                     "zabra.tools.subtree.Export",

@@ -35,13 +35,15 @@ final class InnerPackagesTest {
                     Map.entry("peer.ensemble", ""),
                     Map.entry("peer.durable", ""),
                     Map.entry("peer.network", "ensemble"),
-                    Map.entry("server.monitoring", ""),
                     Map.entry("admin.findings", ""),
                     Map.entry("admin.verdict", "findings reports survey"),
-                    Map.entry("server.words", "monitoring config"),
-                    Map.entry("server.prometheus", "monitoring"),
-                    Map.entry("server.jmx", "monitoring config log run"),
-                    Map.entry("server.admin", "monitoring config log audit data run"));
+                    Map.entry("server.telemetry.status", ""),
+                    Map.entry("server.views.words", "telemetry.status config"),
+                    Map.entry("server.views.prometheus", "telemetry.status"),
+                    Map.entry("server.views.jmx", "telemetry.status telemetry.log config run"),
+                    Map.entry(
+                            "server.views.admin",
+                            "telemetry.status telemetry.log telemetry.audit config data run"));
 
     private static final String EXCHANGE = "zabra.peer.exchange.";
     private static final String ASK_REPLICA = "send a message to the replica";
@@ -153,16 +155,8 @@ final class InnerPackagesTest {
 
     @Test
     void viewsReadTheServerThroughItsStatus() {
-        assertThat(
-                        calls(
-                                RUNNING_PARTS,
-                                "server.words",
-                                "server.admin",
-                                "server.jmx",
-                                "server.prometheus",
-                                "server.health"))
-                .isEmpty();
-        assertThat(calls(RUNNING_PARTS, "server.metrics")).isNotEmpty();
+        assertThat(calls(RUNNING_PARTS, "server.views")).isEmpty();
+        assertThat(calls(RUNNING_PARTS, "server.selfcheck.metrics")).isNotEmpty();
     }
 
     @Test

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import zabra.cli.terminal.Report;
-import zabra.server.audit.SessionRecord;
+import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.history.Change;
 import zabra.tools.history.ChangeRun;
 import zabra.tools.history.ChangeRuns;

@@ -17,7 +17,7 @@ import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Report;
 import zabra.protocol.Paths;
-import zabra.server.audit.SessionRecord;
+import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.data.Ticker;
 import zabra.tools.history.Change;
 import zabra.tools.history.Clients;

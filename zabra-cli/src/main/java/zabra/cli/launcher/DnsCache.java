@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import zabra.server.forecast.DnsFailures;
+import zabra.server.selfcheck.forecast.DnsFailures;
 
 /**
  * How a server's JVM keeps host names. By default the JVM keeps an address for 30 seconds, and a

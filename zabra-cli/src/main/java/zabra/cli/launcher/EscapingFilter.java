@@ -8,7 +8,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import zabra.protocol.Printable;
-import zabra.server.audit.AuditLog;
+import zabra.server.telemetry.audit.AuditLog;
 
 /**
  * Escapes control characters in every message and exception before an appender gets them. So no log

@@ -18,9 +18,9 @@ import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.monitoring.ServerVersion;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
+import zabra.server.telemetry.status.ServerVersion;
 import zabra.storage.StorageException;
 
 /**

@@ -6,7 +6,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import zabra.server.start.ProcessLog;
+import zabra.server.serving.start.ProcessLog;
 import zabra.storage.FileSystemDisk;
 
 /**

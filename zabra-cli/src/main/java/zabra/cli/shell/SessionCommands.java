@@ -1,7 +1,7 @@
 package zabra.cli.shell;
 
 import java.util.List;
-import zabra.server.monitoring.ServerVersion;
+import zabra.server.telemetry.status.ServerVersion;
 
 /** Commands about the shell itself and its session. */
 final class SessionCommands {

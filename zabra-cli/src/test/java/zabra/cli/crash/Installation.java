@@ -21,10 +21,10 @@ import zabra.server.config.ServerConfig;
 import zabra.server.data.DirectoryIdentity;
 import zabra.server.data.DirectoryLocks;
 import zabra.server.data.ServerStorage;
-import zabra.server.events.ServerEvents;
 import zabra.server.run.Fatal;
-import zabra.server.start.StartTrial;
-import zabra.server.start.StartTrial.Step;
+import zabra.server.serving.start.StartTrial;
+import zabra.server.serving.start.StartTrial.Step;
+import zabra.server.telemetry.events.ServerEvents;
 import zabra.storage.FileSystemDisk;
 
 /**

@@ -4,7 +4,7 @@ import java.io.IOException;
 import zabra.admin.operations.AdminException;
 import zabra.admin.survey.AccessSurvey;
 import zabra.json.JsonRecords;
-import zabra.server.control.Dispatcher;
+import zabra.server.administration.control.Dispatcher;
 
 /** Shows what {@code zabra access} shows, with the same code. Thread-safe. */
 record AccessApi(Dispatcher dispatcher) {

@@ -13,11 +13,11 @@ import zabra.network.http.HttpPage;
 import zabra.network.timer.PeriodicTask;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
+import zabra.server.administration.control.Dispatcher;
+import zabra.server.administration.control.MemberRequests;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.ConsolePages.Access;
-import zabra.server.control.Dispatcher;
-import zabra.server.control.MemberRequests;
-import zabra.server.monitoring.ServerStatus;
+import zabra.server.telemetry.status.ServerStatus;
 
 /** Assembles the console of a server, and runs its timer. Thread-safe. */
 public final class Console implements AutoCloseable {

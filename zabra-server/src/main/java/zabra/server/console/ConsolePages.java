@@ -14,8 +14,8 @@ import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpCall;
 import zabra.network.http.HttpPage;
 import zabra.protocol.ErrorCode;
+import zabra.server.administration.control.MemberRequests;
 import zabra.server.config.ConsoleConfig;
-import zabra.server.control.MemberRequests;
 
 /**
  * Serves the console's files and calls by HTTP, and applies the checks that all calls share.

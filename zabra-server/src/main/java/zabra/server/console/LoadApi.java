@@ -18,8 +18,8 @@ import zabra.admin.survey.Result;
 import zabra.admin.survey.Sessions;
 import zabra.json.JsonRecords;
 import zabra.json.JsonRecords.Inline;
-import zabra.server.control.Dispatcher;
-import zabra.server.monitoring.ServerStatus;
+import zabra.server.administration.control.Dispatcher;
+import zabra.server.telemetry.status.ServerStatus;
 
 /**
  * Answers the calls that show or change the clients of all members, with the code of {@code zabra

@@ -27,11 +27,11 @@ import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
 import zabra.protocol.WordAnswer;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.administration.control.Caller;
+import zabra.server.administration.control.Dispatcher;
 import zabra.server.config.ServerConfig;
-import zabra.server.control.Caller;
-import zabra.server.control.Dispatcher;
-import zabra.server.monitoring.QuorumStatus;
-import zabra.server.monitoring.ServerStatus;
+import zabra.server.telemetry.status.QuorumStatus;
+import zabra.server.telemetry.status.ServerStatus;
 
 /**
  * Asks the members for their state: Zabra at its quorum port for its facts, and ZooKeeper and older

@@ -13,12 +13,12 @@ import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.Findings;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
-import zabra.server.checklist.OwnFacts;
+import zabra.server.administration.control.Dispatcher;
 import zabra.server.config.ServerConfig;
-import zabra.server.control.Dispatcher;
-import zabra.server.monitoring.QuorumStatus;
-import zabra.server.monitoring.ServerStatus;
-import zabra.server.monitoring.ServerVersion;
+import zabra.server.selfcheck.checklist.OwnFacts;
+import zabra.server.telemetry.status.QuorumStatus;
+import zabra.server.telemetry.status.ServerStatus;
+import zabra.server.telemetry.status.ServerVersion;
 
 /**
  * Answers the calls of the view Overview. It needs no session, so it works without a quorum.

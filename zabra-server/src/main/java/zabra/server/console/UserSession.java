@@ -20,8 +20,8 @@ import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.RequestHeader;
-import zabra.server.control.Caller;
-import zabra.server.monitoring.ServerStatus;
+import zabra.server.administration.control.Caller;
+import zabra.server.telemetry.status.ServerStatus;
 import zabra.tree.acl.DigestAuthProvider;
 
 /**

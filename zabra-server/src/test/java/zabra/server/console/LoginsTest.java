@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import zabra.network.client.LocalConnection;
 import zabra.protocol.Id;
 import zabra.server.config.ServerConfig;
-import zabra.server.events.ManualClock;
+import zabra.server.telemetry.events.ManualClock;
 
 class LoginsTest {
     private final ManualClock clock = new ManualClock();

@@ -12,7 +12,7 @@ import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpLimits;
 import zabra.network.http.HttpPortOptions;
 import zabra.network.http.HttpServer;
-import zabra.server.prometheus.PrometheusReport;
+import zabra.server.views.prometheus.PrometheusReport;
 
 /** Says how old a continuous backup is. Thread-safe. */
 public final class BackupMetrics {

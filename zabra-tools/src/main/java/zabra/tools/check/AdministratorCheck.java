@@ -8,8 +8,8 @@ import zabra.peer.access.TreeRules;
 import zabra.peer.tenant.LimitText;
 import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.Paths;
-import zabra.server.checklist.RootAcl;
 import zabra.server.config.ServerConfig;
+import zabra.server.selfcheck.checklist.RootAcl;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 

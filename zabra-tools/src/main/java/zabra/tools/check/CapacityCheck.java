@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import zabra.admin.findings.FindingKind;
-import zabra.server.capacity.CapacityKind;
-import zabra.server.capacity.DiskCapacity;
-import zabra.server.capacity.TreeCapacity;
-import zabra.server.capacity.Usage;
 import zabra.server.config.DataDirs;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.selfcheck.capacity.CapacityKind;
+import zabra.server.selfcheck.capacity.DiskCapacity;
+import zabra.server.selfcheck.capacity.TreeCapacity;
+import zabra.server.selfcheck.capacity.Usage;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.PrepareOptions;
 

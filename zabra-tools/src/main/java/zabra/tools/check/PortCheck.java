@@ -5,7 +5,7 @@ import java.util.Optional;
 import zabra.admin.findings.FindingKind;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
-import zabra.server.start.NeededPort;
+import zabra.server.serving.start.NeededPort;
 
 /**
  * Checks that no other process has a port of the server. It binds them without listening, so it

@@ -11,9 +11,9 @@ import zabra.network.tls.TlsException;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.ports.ServerLogins;
-import zabra.server.start.StartTrial;
-import zabra.server.start.StartTrial.Step;
+import zabra.server.serving.ports.ServerLogins;
+import zabra.server.serving.start.StartTrial;
+import zabra.server.serving.start.StartTrial.Step;
 
 /** Reports the {@link StartTrial}, and checks that clients can log in. */
 final class StartCheck {

@@ -17,7 +17,7 @@ import zabra.admin.survey.Survey;
 import zabra.client.ConnectString;
 import zabra.network.client.LocalSocket;
 import zabra.server.config.DataDirs;
-import zabra.server.ports.LocalAccess;
+import zabra.server.serving.ports.LocalAccess;
 import zabra.storage.DirectoryLock;
 import zabra.tools.data.DataLocation;
 

@@ -12,7 +12,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import zabra.network.client.LocalSocket;
-import zabra.server.ports.LocalAccess;
+import zabra.server.serving.ports.LocalAccess;
 
 /**
  * A Unix domain socket with the part of {@link Socket} that the client library uses. It connects to

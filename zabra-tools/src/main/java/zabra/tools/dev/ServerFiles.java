@@ -7,7 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import zabra.server.ports.LocalAccess;
+import zabra.server.serving.ports.LocalAccess;
 
 /** Reads the logs of temporary servers, and deletes their directories. */
 public final class ServerFiles {

@@ -10,7 +10,7 @@ import zabra.protocol.Printable;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
-import zabra.server.audit.SessionRecord;
+import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.files.TxnText;
 import zabra.tools.text.Dates;
 

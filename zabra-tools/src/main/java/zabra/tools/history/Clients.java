@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import zabra.server.audit.SessionFile;
-import zabra.server.audit.SessionRecord;
+import zabra.server.telemetry.audit.SessionFile;
+import zabra.server.telemetry.audit.SessionRecord;
 
 /** The connections of sessions, as far as the server of a source has recorded them. One thread. */
 public final class Clients {

@@ -3,7 +3,7 @@ package zabra.tools.history;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.json.JsonObject;
-import zabra.server.audit.SessionRecord;
+import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.files.ZnodeValue;
 
 /**

@@ -22,7 +22,7 @@ import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.MissingLog;
-import zabra.server.ensemble.StoredMembership;
+import zabra.server.serving.ensemble.StoredMembership;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;

@@ -27,7 +27,7 @@ import zabra.admin.verdict.Assessment;
 import zabra.json.JsonFormat;
 import zabra.json.JsonRecords;
 import zabra.protocol.Printable;
-import zabra.server.monitoring.ServerVersion;
+import zabra.server.telemetry.status.ServerVersion;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.FoundMembers;
 

@@ -18,9 +18,9 @@ import zabra.admin.survey.MemberStatus;
 import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.Judge;
 import zabra.json.JsonReader;
-import zabra.server.health.HealthPages;
-import zabra.server.health.Readiness;
-import zabra.server.health.StopWait;
+import zabra.server.views.health.HealthPages;
+import zabra.server.views.health.Readiness;
+import zabra.server.views.health.StopWait;
 import zabra.tools.ensemble.EnsembleReport;
 
 /**

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.server.ports.LocalAccess;
+import zabra.server.serving.ports.LocalAccess;
 
 /** What remains of temporary servers. */
 class ServerFilesTest {

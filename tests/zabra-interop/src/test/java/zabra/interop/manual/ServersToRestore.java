@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.slf4j.LoggerFactory;
 import zabra.client.ZabraClient;
 import zabra.interop.server.Await;
 import zabra.protocol.Zxid;
-import zabra.server.events.RestoreLog;
+import zabra.server.run.Loggers;
+import zabra.server.telemetry.events.RestoreLog;
 
 /** Three stopped servers with the znodes a, b and c, and what they log about restores. */
 abstract class ServersToRestore extends ThreeServers {
@@ -23,7 +23,7 @@ abstract class ServersToRestore extends ThreeServers {
     static final String ALONE = "the leader was left out or restored differently";
 
     final List<String> log = new CopyOnWriteArrayList<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(RestoreLog.class);
+    private final Logger logger = (Logger) Loggers.of(RestoreLog.class);
     private final AppenderBase<ILoggingEvent> appender =
             new AppenderBase<>() {
                 @Override

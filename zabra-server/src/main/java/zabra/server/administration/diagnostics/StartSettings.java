@@ -1,0 +1,66 @@
+package zabra.server.administration.diagnostics;
+
+import java.lang.management.ManagementFactory;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import zabra.admin.reports.Diagnostics;
+import zabra.server.config.ConfigSource;
+import zabra.server.config.ServerConfig;
+import zabra.server.telemetry.status.ServerVersion;
+
+/**
+ * The keys and JVM flags with which the server runs. Nobody knows which flags of other programs are
+ * secret, so a flag keeps its value only if that value cannot be a secret.
+ */
+public final class StartSettings {
+
+    private static final String MASK = "***";
+
+    private static final Pattern HARMLESS_FLAG =
+            Pattern.compile("-XX:[+-]\\w+|(-XX:\\w+=|-Xm[nsx]|-Xss)[\\d.]+[kKmMgG]?");
+
+    private static final Pattern FLAG_NAME =
+            Pattern.compile("-D[\\w.-]+=|-XX:\\w+=|--[a-z-]+=|-[A-Za-z]+:");
+
+    /** A comment behind a value is a part of the value. A URL may have a login or a token. */
+    private static final Pattern FREE_TEXT = Pattern.compile("(\\s|#|://).*", Pattern.DOTALL);
+
+    private static final List<String> PROPERTIES =
+            List.of("java.vendor", "java.runtime.version", "os.name", "os.version", "os.arch");
+
+    private StartSettings() {}
+
+    public static Diagnostics.Settings of(ServerConfig config) {
+        Map<String, String> runtime = new LinkedHashMap<>();
+        runtime.put("zabra.version", ServerVersion.CURRENT.version());
+        PROPERTIES.forEach(name -> runtime.put(name, System.getProperty(name, "")));
+        runtime.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
+        runtime.put("heapBytesMax", Long.toString(Runtime.getRuntime().maxMemory()));
+        return new Diagnostics.Settings(
+                config.monitor().source().map(ConfigSource::applied).orElse(List.of()).stream()
+                        .map(each ->
+                                new Diagnostics.Setting(
+                                        each.key(), value(each.value()), each.origin()))
+                        .toList(),
+                ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                        .map(StartSettings::flag)
+                        .toList(),
+                runtime);
+    }
+
+    /** The values of secret keys are masked already. */
+    static String value(String shown) {
+        return FREE_TEXT.matcher(shown.replaceAll(",\\s+", ",")).replaceFirst("$1" + MASK);
+    }
+
+    static String flag(String flag) {
+        if (HARMLESS_FLAG.matcher(flag).matches()) {
+            return flag;
+        }
+        Matcher name = FLAG_NAME.matcher(flag);
+        return (name.lookingAt() ? name.group() : "") + MASK;
+    }
+}

@@ -1,0 +1,84 @@
+package zabra.server.administration.reload;
+
+import java.util.Optional;
+import java.util.Set;
+import zabra.admin.reports.Reload;
+import zabra.admin.survey.Answer;
+import zabra.server.serving.start.StartInputs;
+
+/**
+ * What a change of this server newly needs from each other member.
+ *
+ * @param droppedUsers logins that this server will refuse; the empty name stands for Kerberos
+ * @param receivedBytes the length of a transaction; 0 if that length does not grow
+ */
+record MemberNeeds(boolean tls, boolean login, Set<String> droppedUsers, long receivedBytes) {
+
+    /**
+     * @param ownBytesMax the longest transaction that this server's memory allows
+     */
+    static MemberNeeds of(StartInputs before, StartInputs after, long ownBytesMax) {
+        LinkModes old = LinkModes.of(before.config());
+        LinkModes next = LinkModes.of(after.config());
+        int bytes = after.config().tree().prepare().txnBytesMax();
+        boolean grows =
+                bytes > before.config().tree().prepare().txnBytesMax()
+                        || after.config().requests().frameBytesMax()
+                                > before.config().requests().frameBytesMax();
+        return new MemberNeeds(
+                next.requiresTls() && !old.requiresTls(),
+                next.requiresLogin() && !old.requiresLogin(),
+                after.logins()
+                        .servers()
+                        .map(own -> own.dropsUsersOf(before.logins().servers().orElseThrow()))
+                        .orElse(Set.of()),
+                grows ? Math.min(bytes, ownBytesMax) : 0);
+    }
+
+    boolean any() {
+        return tls || login || !droppedUsers.isEmpty() || receivedBytes > 0;
+    }
+
+    Optional<String> obstacle(Answer<Reload.Proof> answer) {
+        String change = receivedBytes > 0 ? "a higher jute.maxbuffer" : "this step";
+        return answer.report()
+                .map(this::lack)
+                .orElseGet(() ->
+                        Optional.of(
+                                "has not proved that it is ready for "
+                                        + change
+                                        + ": "
+                                        + answer.problem()
+                                        + "."))
+                .map(text -> "Server " + answer.sid() + " " + text);
+    }
+
+    private Optional<String> lack(Reload.Proof proof) {
+        if (tls && !proof.tls()) {
+            return Optional.of(
+                    "still connects without TLS. Keep portUnification=true until every server runs"
+                            + " with sslQuorum on.");
+        }
+        if (login && proof.user().isEmpty()) {
+            return Optional.of(
+                    "does not log in yet. First reload quorum.auth.learnerRequireSasl=true on every"
+                            + " server.");
+        }
+        if (proof.user().filter(droppedUsers::contains).isPresent()) {
+            return Optional.of(
+                    "still uses a login that the new JAAS file changes or removes. See"
+                            + " docs/reload.md#users-and-passwords");
+        }
+        if (proof.receivedBytesMax() < receivedBytes) {
+            return Optional.of(
+                    "has memory only for transactions of "
+                            + proof.receivedBytesMax()
+                            + " bytes, but jute.maxbuffer would allow "
+                            + receivedBytes
+                            + ". Choose a lower value, or give that server more heap.");
+        }
+        return Optional.of(proof.problem())
+                .filter(text -> !text.isEmpty())
+                .map(text -> "cannot open a new connection to this server: " + text + ".");
+    }
+}

@@ -1,5 +1,0 @@
-/** Makes the findings that one server has about itself. */
-@NullMarked
-package zabra.server.checklist;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Runs the administrative operations: the dispatcher, its entrances, and the relay to other
- * members.
- */
-@NullMarked
-package zabra.server.control;
-
-import org.jspecify.annotations.NullMarked;

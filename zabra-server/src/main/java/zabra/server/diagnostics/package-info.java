@@ -1,5 +1,0 @@
-/** Collects one server's parts of a bug report. */
-@NullMarked
-package zabra.server.diagnostics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** Turns the events of a peer into log lines and counters. */
-package zabra.server.events;

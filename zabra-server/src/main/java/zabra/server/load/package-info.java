@@ -1,2 +1,0 @@
-/** Reports on one server's clients, their load and their limits, and ends sessions. */
-package zabra.server.load;

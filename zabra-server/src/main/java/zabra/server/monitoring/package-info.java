@@ -1,5 +1,0 @@
-/** What the four-letter words, the admin server, JMX and Prometheus read of one server. */
-@NullMarked
-package zabra.server.monitoring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** Opens the client ports and the HTTP ports, and sets up authentication for them. */
-package zabra.server.ports;

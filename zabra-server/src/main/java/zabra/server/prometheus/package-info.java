@@ -1,2 +1,0 @@
-/** The status model in the text format of Prometheus. */
-package zabra.server.prometheus;

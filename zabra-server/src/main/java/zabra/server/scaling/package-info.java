@@ -1,2 +1,0 @@
-/** Gives an ensemble as many voters as its Kubernetes StatefulSet has replicas. */
-package zabra.server.scaling;

@@ -1,0 +1,93 @@
+package zabra.server.selfcheck.capacity;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import zabra.network.client.ClientListener;
+import zabra.network.timer.PeriodicTask;
+import zabra.network.tls.Certificates;
+import zabra.peer.Peer;
+import zabra.peer.limits.MemoryBudget;
+import zabra.peer.port.Clock;
+import zabra.server.config.ServerConfig;
+
+/**
+ * Measures how near a running server is to its limits. Its own thread measures the disks, so a
+ * report never waits for one. Thread-safe.
+ */
+public final class CapacityMonitor implements AutoCloseable {
+    private static final Duration DISK_PAUSE = Duration.ofSeconds(5);
+
+    private final Supplier<ServerConfig> config;
+    private final Peer peer;
+    private final SessionCapacity sessions;
+    private final Certificates certificates;
+    private final ClientCapacity clients;
+    private final Clock clock;
+    private final PeriodicTask timer = new PeriodicTask("zabra-capacity");
+    private volatile List<Usage> disks;
+
+    /** The last measurement, which stays while the tree is unloaded. */
+    private volatile List<Usage> znodes = List.of();
+
+    public CapacityMonitor(
+            Supplier<ServerConfig> config,
+            Peer peer,
+            ClientListener listener,
+            Certificates certificates,
+            Clock clock) {
+        this.config = config;
+        this.peer = peer;
+        this.certificates = certificates;
+        this.clock = clock;
+        sessions = new SessionCapacity(peer, listener);
+        clients = new ClientCapacity(listener);
+        listener.observe(clients);
+        disks = DiskCapacity.measure(config.get().dirs());
+    }
+
+    public ClientCapacity clients() {
+        return clients;
+    }
+
+    public void start() {
+        timer.start(DISK_PAUSE, () -> disks = DiskCapacity.measure(config.get().dirs()));
+    }
+
+    /** Holds the tree lock only to look up the znodes that it names. */
+    public CapacityReport report() {
+        MemoryBudget budget = peer.budget();
+        long requestBytesMax =
+                Math.min(config.get().requests().frameBytesMax(), budget.requestBytesMax());
+        List<Usage> all = new ArrayList<>(disks);
+        List<Usage> measured =
+                peer.readTree(tree ->
+                        tree.isUnloaded()
+                                ? znodes
+                                : TreeCapacity.measure(
+                                        tree, requestBytesMax, config.get().tree().prepare()));
+        znodes = measured;
+        all.addAll(measured);
+        all.add(TreeCapacity.memory(budget.storedBytes(), budget.limits().storedBytesMax()));
+        all.addAll(sessions.measure(requestBytesMax));
+        Instant now = Instant.ofEpochMilli(clock.wallMillis());
+        certificates
+                .inUse()
+                .forEach(each ->
+                        all.add(
+                                CertificateCapacity.measure(
+                                        CapacityKind.CERTIFICATE,
+                                        Certificates.describe(each),
+                                        each,
+                                        now)));
+        all.addAll(clients.measure(now));
+        return new CapacityReport(all);
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+    }
+}

@@ -1,0 +1,139 @@
+package zabra.server.selfcheck.checklist;
+
+import java.util.ArrayList;
+import java.util.List;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
+import zabra.admin.reports.ServerFacts.Setting;
+import zabra.network.sasl.QuorumSaslOptions;
+import zabra.network.tls.ClientAuth;
+import zabra.server.config.AuthConfig;
+import zabra.server.config.EnsembleConfig;
+import zabra.server.config.QuorumPortsConfig;
+import zabra.server.config.ServerConfig;
+
+/** Compares a configuration with the production checklist. */
+final class SettingFindings {
+    private SettingFindings() {}
+
+    static List<Finding> check(ServerConfig config) {
+        List<Finding> found = new ArrayList<>();
+        if (!config.storage().log().forceSync()) {
+            found.add(
+                    FindingKind.SYNC_OFF.found(
+                            "The log is not synced, so a power failure loses acknowledged"
+                                    + " writes."));
+        }
+        if (config.purge().interval().isZero()) {
+            found.add(
+                    FindingKind.PURGE_OFF.found(
+                            "Nothing deletes old snapshots and logs, so the disk fills up."));
+        }
+        boolean plainServers = config.ensemble().filter(SettingFindings::isPlain).isPresent();
+        if (takesPlainClients(config) || plainServers) {
+            found.add(
+                    FindingKind.TLS_OFF.found(
+                            takesPlainClients(config)
+                                    ? "Clients can connect without TLS."
+                                    : "Servers can connect to each other without TLS."));
+        }
+        if (!hasAdministrator(config)) {
+            found.add(
+                    FindingKind.ADMINISTRATOR_NONE.found(
+                            "Only the servers' own user can see or limit clients. The console has"
+                                    + " no administrator."));
+        }
+        config.ensemble().ifPresent(ensemble -> checkMember(config, ensemble, found));
+        return found;
+    }
+
+    private static void checkMember(
+            ServerConfig config, EnsembleConfig ensemble, List<Finding> found) {
+        boolean unnamed = config.identity().cluster().isEmpty();
+        boolean votesEmpty = !ensemble.mayBegin() && config.storage().recovery().autocreate();
+        if (unnamed || votesEmpty) {
+            String missing =
+                    unnamed
+                            ? "Set the same cluster.name on all servers."
+                            : "Set db.autocreate=agreed.";
+            found.add(
+                    FindingKind.DISK_UNGUARDED.found(
+                            "A server that starts with an empty or wrong disk can lose writes.",
+                            unnamed && votesEmpty ? FindingKind.DISK_UNGUARDED.advice() : missing));
+        }
+        if (admitsStrangers(ensemble.ports())) {
+            found.add(
+                    FindingKind.JOIN_OPEN.found(
+                            "Anybody who reaches the quorum port can join as a server, and read or"
+                                    + " change all data."));
+        }
+        if (!ensemble.reconfiguration()) {
+            found.add(
+                    FindingKind.RECONFIG_OFF.found(
+                            "Replacing a machine needs a restart of all servers."));
+        }
+    }
+
+    private static boolean admitsStrangers(QuorumPortsConfig ports) {
+        return !ports.listedOnly()
+                && ports.sasl().filter(QuorumSaslOptions::demands).isEmpty()
+                && ports.tls()
+                        .filter(tls ->
+                                !tls.accepts().takesPlain()
+                                        && tls.options().clientAuth() == ClientAuth.NEED)
+                        .isEmpty();
+    }
+
+    static boolean takesPlainClients(ServerConfig config) {
+        return config.clientPort().isListening() && config.tls().clientPort().takesPlain();
+    }
+
+    private static boolean isPlain(EnsembleConfig ensemble) {
+        return ensemble.ports().tls().map(tls -> tls.accepts().takesPlain()).orElse(true);
+    }
+
+    private static boolean hasAdministrator(ServerConfig config) {
+        AuthConfig auth = config.auth();
+        return !config.monitor().administrators().isEmpty()
+                || !auth.superDigest().isEmpty()
+                || !auth.x509SuperUser().isEmpty()
+                || auth.sasl().filter(sasl -> !sasl.superUsers().isEmpty()).isPresent();
+    }
+
+    /** The settings that must be equal on all members, as the server applies them. */
+    static List<Setting> shared(ServerConfig config) {
+        return config.ensemble().map(own -> shared(config, own)).orElse(List.of());
+    }
+
+    private static List<Setting> shared(ServerConfig config, EnsembleConfig ensemble) {
+        return List.of(
+                setting("tickTime", config.sessions().tickMillis()),
+                setting("initLimit", ensemble.initLimit()),
+                setting("syncLimit", ensemble.syncLimit()),
+                setting("minSessionTimeout", config.sessions().timeoutMillisMin()),
+                setting("maxSessionTimeout", config.sessions().timeoutMillisMax()),
+                setting("jute.maxbuffer", config.requests().frameBytesMax()),
+                setting("extendedTypesEnabled", config.tree().tree().extendedTypes()),
+                setting("digest.enabled", config.tree().tree().digest()),
+                setting("enforceQuota", config.tree().prepare().enforceQuota()),
+                setting("skipACL", config.auth().skipAcl() ? "yes" : "no"),
+                setting("enforce.auth.enabled", config.auth().enforceEnabled()),
+                setting("tls.identityPattern", checksum(config.auth().altNamePattern())),
+                setting("reconfigEnabled", ensemble.reconfiguration()),
+                setting("localSessionsEnabled", ensemble.clients().localSessions()),
+                setting("failover.timeoutMs", ensemble.ports().failoverTimeoutMillis()),
+                setting("keeper.extensions", config.requests().extensions().keeper()),
+                setting("cluster.name", config.identity().cluster()));
+    }
+
+    /** The facts must name no client. */
+    private static String checksum(String text) {
+        return text.isEmpty()
+                ? ""
+                : "a value with the checksum " + Integer.toHexString(text.hashCode());
+    }
+
+    private static Setting setting(String key, Object value) {
+        return new Setting(key, value.toString());
+    }
+}

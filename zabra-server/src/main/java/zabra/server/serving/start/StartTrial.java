@@ -1,0 +1,179 @@
+package zabra.server.serving.start;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import zabra.server.config.ServerConfig;
+import zabra.server.data.DataVolumes;
+import zabra.server.data.MissingLog;
+import zabra.server.serving.ensemble.LoopbackPorts;
+import zabra.server.serving.ports.ServerLogins;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.StorageException;
+
+/**
+ * Says whether a server would start with a configuration. It changes no file, and opens no port.
+ * {@code zabra server --check}, {@code zabra check}, the status and a reload all run these steps. A
+ * caller that holds better evidence for a step, such as open files, replaces that step. One thread.
+ */
+public final class StartTrial {
+
+    /** The steps, in their order. */
+    public enum Step {
+        /** No restore or rescue was interrupted. */
+        RESTORE,
+        /** This user can write or create the directories. */
+        DIRECTORIES,
+        CERTIFICATES,
+        VOLUMES,
+        LOGINS,
+        /** The directory belongs to this server, and its stored members can be read. */
+        MEMBERS,
+        /** No two servers of one machine need the same port. */
+        SHARED_PORTS,
+        /** It only warns, and may wait for DNS. */
+        LOOPBACK,
+        /** No two settings need the same port. */
+        PORTS,
+        /** The addresses belong to this machine. */
+        ADDRESSES,
+        /** The recorded transaction log is there. */
+        DATA,
+        /** The process can write its own log. Only the launcher knows that log. */
+        LOG
+    }
+
+    /** Fails with an {@link IOException} or a {@link StorageException}. */
+    public interface Action {
+        void run(ServerConfig config) throws IOException;
+    }
+
+    /** Why a step has failed. */
+    public record Problem(Step step, Exception cause) {}
+
+    private final Map<Step, Action> steps = new EnumMap<>(Step.class);
+    private ServerConfig config;
+    private Optional<ServerLogins> logins = Optional.empty();
+
+    public StartTrial(ServerConfig configured, Consumer<String> warnings) {
+        config = configured;
+        for (Step step : Step.values()) {
+            steps.put(step, action(step, warnings));
+        }
+    }
+
+    private Action action(Step step, Consumer<String> warnings) {
+        return switch (step) {
+            case RESTORE -> next -> next.dirs().refuseInterrupted();
+            case DIRECTORIES -> next -> next.dirs().verify();
+            case CERTIFICATES -> next -> StartInputs.certificates(next).close();
+            case VOLUMES -> next -> DataVolumes.check(next.dirs(), warnings);
+            case LOGINS -> next -> readLogins(next, warnings);
+            case MEMBERS ->
+                    next ->
+                            config =
+                                    StartInputs.withoutLogins(
+                                            next, FileSystemDisk::new, warnings, warnings);
+            case SHARED_PORTS -> StartTrial::checkSharedPorts;
+            case LOOPBACK ->
+                    next -> next.ensemble().flatMap(LoopbackPorts::warning).ifPresent(warnings);
+            case PORTS -> next -> checkPorts(NeededPort.of(next));
+            case ADDRESSES -> next -> checkAddresses(NeededPort.of(next));
+            case DATA -> StartTrial::checkData;
+            case LOG -> _ -> refuse(ProcessLog.problem());
+        };
+    }
+
+    public StartTrial replace(Step step, Action better) {
+        steps.put(step, better);
+        return this;
+    }
+
+    public StartTrial without(Step... left) {
+        List.of(left).forEach(steps::remove);
+        return this;
+    }
+
+    /** Runs all steps, also after a failure. */
+    public List<Problem> run() {
+        List<Problem> problems = new ArrayList<>();
+        steps.forEach((step, action) -> {
+            try {
+                action.run(config);
+            } catch (IOException | StorageException e) {
+                problems.add(new Problem(step, e));
+            }
+        });
+        return problems;
+    }
+
+    /** Runs the steps until one fails. Returns {@link #config}. */
+    public ServerConfig require() throws IOException {
+        for (Action action : steps.values()) {
+            action.run(config);
+        }
+        return config;
+    }
+
+    /** With the stored members, if the trial has read them. */
+    public ServerConfig config() {
+        return config;
+    }
+
+    /** Empty unless the trial has read them. */
+    public Optional<ServerLogins> logins() {
+        return logins;
+    }
+
+    /** For an action that has only the text of its problem. */
+    public static void refuse(Optional<String> problem) throws IOException {
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
+        }
+    }
+
+    private void readLogins(ServerConfig next, Consumer<String> warnings) throws IOException {
+        logins = Optional.of(ServerLogins.read(next));
+        logins.get().describe(next, warnings, warnings);
+    }
+
+    private static void checkSharedPorts(ServerConfig next) throws IOException {
+        if (next.ensemble().isPresent()) {
+            SharedPorts.check(next.ensemble().get());
+        }
+    }
+
+    private static void checkPorts(List<NeededPort> needed) throws IOException {
+        for (NeededPort port : needed) {
+            for (NeededPort earlier : needed.subList(0, needed.indexOf(port))) {
+                if (port.address().getPort() > 0
+                        && !earlier.name().equals(port.name())
+                        && earlier.overlaps(port)) {
+                    throw new IOException(port + " is also " + earlier);
+                }
+            }
+        }
+    }
+
+    private static void checkAddresses(List<NeededPort> needed) throws IOException {
+        for (NeededPort port : needed) {
+            // Of several addresses for one port, a start needs only one.
+            if (needed.stream()
+                    .filter(same -> same.name().equals(port.name()))
+                    .noneMatch(NeededPort::isOnThisMachine)) {
+                throw new IOException(port + " is not an address of this machine");
+            }
+        }
+    }
+
+    private static void checkData(ServerConfig next) throws IOException {
+        Optional<StorageException> missing = MissingLog.find(next.dirs());
+        if (missing.isPresent()) {
+            throw missing.get();
+        }
+    }
+}

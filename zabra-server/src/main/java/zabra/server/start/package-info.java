@@ -1,5 +1,0 @@
-/** What a start reads and needs before its data. The start, the checks and the status share it. */
-@NullMarked
-package zabra.server.start;
-
-import org.jspecify.annotations.NullMarked;

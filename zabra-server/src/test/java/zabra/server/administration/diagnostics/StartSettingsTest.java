@@ -1,0 +1,34 @@
+package zabra.server.administration.diagnostics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class StartSettingsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx512m, -Xmx512m",
+        "-XX:+UseG1GC, -XX:+UseG1GC",
+        "-XX:MaxRAMPercentage=70.0, -XX:MaxRAMPercentage=70.0",
+        "-Dapi.pin=1234, -Dapi.pin=***",
+        "-Dhunter2, ***",
+        "-javaagent:a.jar=key=hunter2, -javaagent:***",
+        "-XX:OnError=curl -u a:hunter2, -XX:OnError=***"
+    })
+    void aFlagKeepsOnlyAHarmlessValue(String flag, String shown) {
+        assertThat(StartSettings.flag(flag)).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2000, 2000",
+        "'srvr, mntr', 'srvr,mntr'",
+        "/a.jks # hunter2, /a.jks ***",
+        "Logs=https://a:hunter2@b, Logs=https://***"
+    })
+    void aValueLosesCommentsAndUrls(String value, String shown) {
+        assertThat(StartSettings.value(value)).isEqualTo(shown);
+    }
+}
