@@ -281,6 +281,7 @@ final class Broadcast {
         Ping ping = new Ping(proposed);
         for (LearnerState learner : learners) {
             if (learner.isAtLeast(LearnerState.Stage.SYNCHRONIZED)) {
+                leases.sendWaiting(learner);
                 learner.link().send(ping);
                 // Before UPTODATE a learner must hear from its leader, but does not answer.
                 if (learner.stage() == LearnerState.Stage.SERVING) {
@@ -314,7 +315,7 @@ final class Broadcast {
         countAnswer(learner);
         long newerMillis = learner.reports().onLink(answered, round, member.now());
         member.effects().touched(learner.sid(), reply.touches(), newerMillis);
-        leases.grant(learner);
+        leases.grantOnLink(learner, nextPing);
     }
 
     /** A serving learner has answered a ping on the election connection. */

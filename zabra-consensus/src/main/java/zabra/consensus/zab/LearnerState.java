@@ -48,6 +48,7 @@ final class LearnerState implements Leader.Learner {
 
     private record SentPing(long round, long zxid, long sentMillis) {}
 
+    private final LearnerLease lease = new LearnerLease();
     private final ArrayDeque<SentPing> pings = new ArrayDeque<>();
     private final ReportArrivals reports = new ReportArrivals();
     private long answeredRound;
@@ -290,6 +291,10 @@ final class LearnerState implements Leader.Learner {
 
     ReportArrivals reports() {
         return reports;
+    }
+
+    LearnerLease lease() {
+        return lease;
     }
 
     /** It answered the ping of that round, on either connection. */

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
-import zabra.protocol.quorum.QuorumMessage.Lease;
 
 /**
  * The leader's side of the fast failover. A ping that a quorum answers proves that no later leader
@@ -103,20 +102,30 @@ final class Leases {
         }
     }
 
-    /** Answers a learner's reply on its link. */
-    void grant(LearnerState learner) {
+    /**
+     * Answers a learner's reply on its link. While the learner's last lease is young, the answer
+     * waits for the next ping, so that an idle learner wakes once for each heartbeat.
+     */
+    void grantOnLink(LearnerState learner, long nextPingMillis) {
         if (learner.hasHeartbeats()) {
-            learner.link().send(new Lease(ageMillis()));
+            sendWaiting(learner);
+            learner.lease().replied(member.now());
+            long youngMillis = member.options().timing().leaseMinMillis() / 2;
+            if (!failover.isOn()
+                    || learner.lease().confirmedMillis() < nextPingMillis - youngMillis) {
+                sendWaiting(learner);
+            }
         }
+    }
+
+    /** Sends the lease that waits for the next ping, if there is one. */
+    void sendWaiting(LearnerState learner) {
+        learner.lease().take(failover.confirmedMillis()).ifPresent(learner.link()::send);
     }
 
     /** Answers a learner's reply on the election connection. */
     void grant(LearnerState learner, long round) {
-        member.effects()
-                .sendLease(learner.sid(), new LeaseMessage.Lease(epoch, round, ageMillis()));
-    }
-
-    private int ageMillis() {
-        return Math.clamp(member.now() - failover.confirmedMillis(), 0, Integer.MAX_VALUE);
+        int ageMillis = LearnerLease.ageMillis(member.now(), failover.confirmedMillis());
+        member.effects().sendLease(learner.sid(), new LeaseMessage.Lease(epoch, round, ageMillis));
     }
 }

@@ -26,11 +26,7 @@ final class LeasesTest {
     private static final int HEARTBEAT = 200;
     private static final PingReply REPLY = new PingReply(z(2, 0), List.of());
 
-    private final Recorder leader =
-            new Recorder(
-                    3,
-                    new ZabState(z(1, 2), z(1, 2), 1, 1),
-                    options -> options.withFailover(1_000));
+    private Recorder leader;
     private RecordedLink first;
     private long newLeaderSent;
 
@@ -41,6 +37,15 @@ final class LeasesTest {
     /** The follower's disk takes 70 ms. */
     @BeforeEach
     void establish() {
+        establish(1_000);
+    }
+
+    private void establish(int failoverMillis) {
+        leader =
+                new Recorder(
+                        3,
+                        new ZabState(z(1, 2), z(1, 2), 1, 1),
+                        options -> options.withFailover(failoverMillis));
         leader.lead(z(1, 2), 1);
         first = connect(1, true);
         leader.zab.onAcceptedEpochStored(2);
@@ -85,6 +90,44 @@ final class LeasesTest {
         assertThat(leader.lease).isEqualTo(pinged + HEARTBEAT);
         assertThat(leader.asked())
                 .containsExactly("link1 " + new Lease(HEARTBEAT + 30), "link1 " + new Lease(30));
+    }
+
+    @Test
+    void aLeaseWaitsForTheNextPingWhileTheLastOneIsYoung() {
+        establish(500);
+        first.says(REPLY);
+        assertThat(leader.asked()).endsWith("link1 " + new Lease(0));
+        leader.passStepwise(100);
+        for (int round = 0; round < 3; round++) {
+            leader.passStepwise(30);
+            leader.asked();
+            first.says(REPLY);
+            assertThat(leader.asked()).isEmpty();
+            leader.passStepwise(70);
+            // The age is that at the arrival of the reply.
+            assertThat(leader.asked())
+                    .containsExactly("link1 " + new Lease(30), "link1 PING 0x200000000");
+        }
+    }
+
+    @Test
+    void afterALateReplyTheLeaseDoesNotWait() {
+        establish(500);
+        first.says(REPLY);
+        leader.passStepwise(200);
+        leader.asked();
+        first.says(REPLY);
+        assertThat(leader.asked()).containsExactly("link1 " + new Lease(100));
+    }
+
+    /** Here the shortest session has a lease of little more than three heartbeats. */
+    @Test
+    void aShortLeaseDoesNotWait() {
+        first.says(REPLY);
+        leader.passStepwise(HEARTBEAT);
+        leader.asked();
+        first.says(REPLY);
+        assertThat(leader.asked()).containsExactly("link1 " + new Lease(0));
     }
 
     @Test
