@@ -11,6 +11,9 @@ import zabra.tree.DataTree;
  * about one link must come in the order in which things happened there.
  */
 public interface EnsembleInbox {
+    /** The time of {@link EnsemblePort#remindAfter} has come. */
+    default void due() {}
+
     /** A vote came from that server. */
     void vote(long from, Notification notification);
 

@@ -70,6 +70,17 @@ public interface EnsemblePort {
     /** Sends everything that is queued: messages on links, and votes. */
     void flush();
 
+    /**
+     * Asks for {@link EnsembleInbox#due} in so many milliseconds, instead of at the last time. The
+     * thread for the other servers wakes for each heartbeat anyway, so its timer is the cheaper
+     * one.
+     *
+     * @return false if this port has no timer
+     */
+    default boolean remindAfter(long millis) {
+        return false;
+    }
+
     /** The longest queue of a link, in bytes. */
     default long queuedBytes() {
         return 0;

@@ -1,7 +1,6 @@
 package zabra.peer.network;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 
@@ -13,17 +12,14 @@ final class HeartbeatRepeater {
     /** The replica is busy if it has sent nothing for this many intervals between pings. */
     private static final int QUIET_INTERVALS = 2;
 
-    private final Loop loop;
+    private final Deadline quiet;
     private final Consumer<Heartbeats> send;
 
     /** Null while the fast failover is off, and on a learner's side of the link. */
     private Heartbeats announced;
 
-    private Loop.Timer timer;
-    private long sentNanos;
-
     HeartbeatRepeater(Loop loop, Consumer<Heartbeats> send) {
-        this.loop = loop;
+        this.quiet = new Deadline(loop, this::repeat);
         this.send = send;
     }
 
@@ -31,28 +27,19 @@ final class HeartbeatRepeater {
     void sent(List<Object> queued) {
         for (int i = 0; i < queued.size(); i++) {
             if (queued.get(i) instanceof Heartbeats heartbeats) {
-                announce(heartbeats);
+                stop();
+                announced = heartbeats.intervalMillis() > 0 ? heartbeats : null;
             }
         }
         if (announced != null) {
-            sentNanos = loop.nanos();
+            quiet.set(quietMillisMax());
+            quiet.catchUp();
         }
     }
 
-    private void announce(Heartbeats heartbeats) {
-        stop();
-        if (heartbeats.intervalMillis() > 0) {
-            announced = heartbeats;
-            timer = loop.after(quietMillisMax(), this::check);
-        }
-    }
-
-    private void check() {
-        long left = quietMillisMax() - TimeUnit.NANOSECONDS.toMillis(loop.nanos() - sentNanos);
-        timer = loop.after(left > 0 ? left : quietMillisMax(), this::check);
-        if (left <= 0) {
-            send.accept(announced);
-        }
+    private void repeat() {
+        quiet.set(quietMillisMax());
+        send.accept(announced);
     }
 
     private long quietMillisMax() {
@@ -62,7 +49,7 @@ final class HeartbeatRepeater {
     void stop() {
         if (announced != null) {
             announced = null;
-            timer.cancel();
+            quiet.cancel();
         }
     }
 }

@@ -39,6 +39,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     private final DataDiskProbe dataDisk;
     private final IncomingCalls incomingCalls;
     private final OutgoingCalls outgoingCalls;
+    private final Deadline reminder;
 
     private volatile EnsembleInbox inbox;
     private Loop.Timer review = () -> {};
@@ -60,6 +61,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         this.membership = membership;
         this.loop = ports.loop();
         this.encoder = ports.encoder();
+        this.reminder = new Deadline(loop, () -> inbox.due());
         this.gate = new JoinGate(membership, ports);
         this.probes = new VoterProbes(ports);
         this.dataDisk = new DataDiskProbe(ports);
@@ -344,10 +346,21 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
             }
         }
         encoder.release();
+        reminder.catchUp();
+    }
+
+    @Override
+    public boolean remindAfter(long millis) {
+        boolean open = inbox != null;
+        if (open) {
+            reminder.set(millis);
+        }
+        return open;
     }
 
     /** Closes all connections. Nothing is reported afterwards. Loop only. */
     public void stop() {
+        reminder.cancel();
         electionPort.stop();
         quorumPort.stop();
     }

@@ -238,7 +238,7 @@ public final class Replica implements ReplicaInbox {
                 }
                 longWork.setHelping(false);
                 host.helped();
-                boolean sooner = clock.monotonicMillis() + untilNextMillis() < sleepsUntilMillis;
+                boolean sooner = clock.monotonicMillis() + planNextTurn() < sleepsUntilMillis;
                 turn.end();
                 if (more || sooner || !inbox.isEmpty()) {
                     host.wakeUp();
@@ -337,7 +337,7 @@ public final class Replica implements ReplicaInbox {
      *     0 if it must not sleep, because a message has come in the meantime
      */
     public long maySleep() {
-        long millis = untilNextMillis();
+        long millis = planNextTurn();
         sleepsUntilMillis = clock.monotonicMillis() + millis;
         turn.end();
         return !inbox.isEmpty() && turn.take() ? 0 : millis;
@@ -353,15 +353,17 @@ public final class Replica implements ReplicaInbox {
         return turn.take();
     }
 
-    private long untilNextMillis() {
+    /** Returns how many milliseconds the replica thread may sleep. */
+    private long planNextTurn() {
         long next = Math.min(Math.min(nextTickMillis, reaper.nextMillis()), memory.nextMillis());
         if (requests.proposer().isPrimary()) {
             next = Math.min(next, sessions.leader().expired().nextMillis());
         }
+        long now = clock.monotonicMillis();
         if (member != null) {
-            next = Math.min(next, Math.min(member.zab().nextMillis(), serving.nextMillis()));
+            next = member.awaitDeadline(now, Math.min(next, serving.nextMillis()));
         }
-        return Math.max(1, next - clock.monotonicMillis());
+        return Math.max(1, next - now);
     }
 
     /** Adds a lane whose connections this replica answers. */

@@ -38,6 +38,9 @@ import zabra.tree.DataTree;
  * except for {@link #inbox} and {@link #view}.
  */
 public final class ZabAdapter implements EnsembleEffects {
+    /** Stands for "never", and cannot overflow. */
+    private static final long REMINDER_MILLIS_MAX = 60_000;
+
     private final Replica replica;
     private final long sid;
     private final Journal journal;
@@ -170,6 +173,20 @@ public final class ZabAdapter implements EnsembleEffects {
         }
         parts.memory().setWindowBytes(zab.windowBytes());
         leaseWatch.time(nowMillis);
+    }
+
+    /**
+     * Lets the port wait for the next deadline of consensus.
+     *
+     * @return the time at which the replica thread itself must wake
+     */
+    long awaitDeadline(long nowMillis, long ownMillis) {
+        long next = zab.nextMillis();
+        boolean held =
+                port.remindAfter(
+                        Math.clamp(next, nowMillis + 1, nowMillis + REMINDER_MILLIS_MAX)
+                                - nowMillis);
+        return held ? ownMillis : Math.min(next, ownMillis);
     }
 
     /** See {@link LeaderInput#readOn}. */

@@ -22,6 +22,12 @@ record ZabInbox(
         StateTransfer transfer)
         implements EnsembleInbox {
     @Override
+    public void due() {
+        // Each turn tells consensus the time.
+        replica.enqueue(new ReplicaMessage.Task(() -> {}), 1);
+    }
+
+    @Override
     public void vote(long from, Notification notification) {
         events.voted(from, notification.zxid() != Election.NO_DATABASE);
         replica.execute(() -> {
