@@ -5,15 +5,13 @@
 
 import contextlib
 import http.client
-import itertools
 import re
 import shutil
 import struct
 import subprocess
 import tempfile
-import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -45,11 +43,11 @@ def get(key: str, linearizable: bool) -> Request:
     return "Range", field(1, key.encode()) + (b"" if linearizable else serializable)
 
 
-def ask(server: Server, path: str, body: str = "", timeout: float = 5) -> str:
+def ask(server: Server, path: str) -> str:
     """Empty after an error."""
-    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", server.port, timeout=timeout)) as connection:
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", server.port, timeout=5)) as connection:
         try:
-            connection.request("POST" if body else "GET", path, body)
+            connection.request("GET", path)
             reply = connection.getresponse()
             return reply.read().decode() if reply.status == http.HTTPStatus.OK else ""
         except (OSError, http.client.HTTPException):
@@ -131,35 +129,3 @@ def failures(servers: list[Server]) -> float:
     """From the servers' metrics, because h2load does not read the status of gRPC."""
     pattern = re.compile(r'^grpc_server_handled_total{grpc_code="(?!OK").* (\S+)$', re.MULTILINE)
     return sum(float(count) for server in servers for count in pattern.findall(ask(server, "/metrics")))
-
-
-def gap_millis(servers: list[Server], strike: Callable[[], None]) -> float:
-    """The longest time without an acknowledged write. Each server has one writer, which gives a write 100 ms."""
-    times: list[float] = []
-    done = threading.Event()
-
-    def write(server: Server) -> None:
-        while not done.wait(0.001):
-            if ask(server, "/v3/kv/put", '{"key": "Z2Fw", "value": "Z2Fw"}', timeout=0.1):
-                times.append(time.monotonic())
-
-    def await_writes() -> None:
-        enough, deadline = len(times) + 300, time.monotonic() + 60
-        while len(times) < enough:
-            if time.monotonic() > deadline:
-                die("etcd accepts no writes")
-            time.sleep(0.01)
-
-    writers = [threading.Thread(target=write, args=(server,)) for server in servers]
-    for writer in writers:
-        writer.start()
-    try:
-        await_writes()
-        strike()
-        await_writes()
-    finally:
-        done.set()
-        for writer in writers:
-            writer.join()
-    times.sort()
-    return max(later - earlier for earlier, later in itertools.pairwise(times)) * 1e3

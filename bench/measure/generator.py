@@ -16,14 +16,9 @@ def environment():
     return dict(os.environ, ZABRA_NO_BUILD="1")
 
 
-def target(server):
-    """Where the generator goes, and by what."""
-    return ["--connect", server.address, *(["--tls", server.tls] if server.tls else [])]
-
-
 def bench(server, workload, *arguments):
     """One run of the generator; its JSON."""
-    command = BENCH + ["--json", "--quiet", *target(server)]
+    command = BENCH + ["--json", "--quiet", "--connect", server.address]
     command += ["--pid", ",".join(map(str, server.pids)), *map(str, arguments), workload]
     done = subprocess.run(command, env=environment(), stdout=subprocess.PIPE)
     if done.returncode not in (0, 1) or not done.stdout:
@@ -35,7 +30,7 @@ def bench(server, workload, *arguments):
 
 def crowd(server, occasion, *arguments, **cues):
     """One occasion; its findings. cues: what to do at which cue, called with nothing."""
-    command = BENCH + ["crowd", "--cues", *target(server), *map(str, arguments)]
+    command = BENCH + ["crowd", "--cues", "--connect", server.address, *map(str, arguments)]
     run = subprocess.Popen(
         command + [occasion],
         env=environment(),

@@ -97,18 +97,6 @@ def proportional_bytes(pid):
     return int(Path(f"/proc/{pid}/smaps_rollup").read_text().split("\nPss:", 1)[1].split()[0]) * 1024
 
 
-def resident_at_rest(pid, patience=10):
-    """The same, once it falls no more: a JVM gives memory back bit by bit, after the collection."""
-    least, since = resident_bytes(pid), time.monotonic()
-    deadline = since + patience
-    while time.monotonic() < min(since + 1, deadline):
-        time.sleep(0.1)
-        now = resident_bytes(pid)
-        if now < least:
-            least, since = now, time.monotonic()
-    return least
-
-
 def live_heap(java, pid):
     """Bytes of live objects: the histogram collects garbage first."""
     out = subprocess.run(

@@ -1,4 +1,4 @@
-"""Turns the measured values into the table and the chart of docs/benchmarks.md."""
+"""Turns the measured values into the tables and the chart of docs/benchmarks.md."""
 
 import html
 import math
@@ -12,35 +12,31 @@ FEATURES = DOCS.parent / "bench" / "results" / "README.md"
 REFERENCES = ("reference", "reference tuned")
 
 HEADLINES = {
-    "W16 locks": "Curator hands a lock over",
-    "W16 cache": "CuratorCache loads 100,000 znodes",
+    "W16": "Curator hands a lock over",
     "W21 a": "YCSB A: half reads, half updates",
     "W21 c": "YCSB C: only reads",
-    "W19 writes": "Four writers set 1 MB",
-    "W19 reads CPU": "100 watchers read 3 MB 20 times: CPU",
-    "W19 queue CPU": "Listing 100,000 children: CPU",
-    "W2 setData 100": "Writes of 100 bytes",
-    "W2 setData 1K": "Writes of 1 KB",
-    "W3 three": "One write at a time",
+    "W19": "Four writers set 1 MB",
+    "W2 small": "Writes of 100 bytes",
+    "W2 large": "Writes of 1 KB",
+    "W3": "One write at a time",
     "W22 setData": "Slow disk and network: writes",
     "W22 one": "Slow disk and network: one write",
     "W17 local": "Reads of 100 bytes",
     "W17 linearizable": "Linearizable reads",
     "W21 heap": "Heap for a million znodes",
-    "W21 restart": "Restart with them",
+    "W21 restart": "Restart with a million znodes",
 }
 COLD = {
-    "W24 idle CPU": "50 sessions, one write a second: CPU of a server",
-    "W24 idle memory": "The same: memory of a server",
-    "W24 burst CPU": "100 watchers read 3 MB 20 times: CPU",
-    "W19 reads CPU": "The same on warm servers",
+    "W24 minute 1": "Idle: CPU of a server in the first minute",
+    "W24 minute 10": "Idle: CPU of a server in the tenth minute",
+    "W24 idle memory": "Idle: memory of a server",
+    "W24 burst CPU": "Then 100 watchers read 3 MB 20 times: CPU",
     "W24 burst p99": "Meanwhile: p99 of a bystander",
-    "W19 reads p99": "The same on warm servers",
-    "W25 deployment": "1,000 instances start, and watch each other: until each knows all",
+    "W25 deployment": "Until each instance knows all",
     "W25 limited": "The same with a limit",
-    "W25 deployment CPU": "That deployment: CPU",
+    "W25 deployment CPU": "CPU",
     "W25 limited CPU": "The same with a limit",
-    "W25 deployment p99": "That deployment: p99 of a bystander",
+    "W25 deployment p99": "p99 of a bystander",
     "W25 limited p99": "The same with a limit",
     "W25 restart": "All servers restart: until the last instance is back",
 }
@@ -128,18 +124,37 @@ def compared(title: str, line: Line) -> list[str]:
 
 
 def cold_table(lines: dict[str, Line]) -> str:
-    """A round of W25 takes minutes, so this table shows rows with few rounds, too, and says how many."""
+    """A round takes minutes, so this table shows rows with few rounds, too, and says how many."""
     rows = [[*compared(title, lines[key]), str(rounds(lines[key]))] for key, title in COLD.items() if key in lines]
     return table(["", "unit", "Zabra", "ZooKeeper", "factor", "rounds"], 2, rows)
 
 
-def headlines(lines: dict[str, Line], facts: dict[str, Any], opponent: str = "ZooKeeper") -> str:
-    rows = [compared(title, line) for title, line in headline_lines(lines)]
-    runs = [value for _, line in headline_lines(lines) for values in line["values"].values() for value in values]
+def cpu_cell(line: Line | None) -> str:
+    """The CPU time of Zabra and of ZooKeeper."""
+    costs = [median(line, server) for server in ("zabra", better_reference(line))] if line else []
+    return " / ".join("–" if cost is None else number(cost) for cost in costs) or "–"
+
+
+def rates_table(lines: dict[str, Line]) -> str:
+    rows = [
+        [*compared(title, line), cpu_cell(lines.get(f"{key} CPU")), cell(line, "etcd"), cell(line, "limit")]
+        for key, title in HEADLINES.items()
+        if (line := lines.get(key)) and rounds(line) >= ROUNDS_MIN
+    ]
+    titles = ["", "unit", "Zabra", "tuned ZooKeeper", "factor", "CPU in µs: Zabra / ZooKeeper", "etcd", "limit"]
+    return table(titles, 2, rows)
+
+
+def caption(facts: dict[str, Any]) -> str:
     days = " to ".join(sorted({facts["date"], facts.get("lastDate", facts["date"])}))
+    return f"{days}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
+
+
+def rates_caption(lines: dict[str, Line], facts: dict[str, Any]) -> str:
+    runs = [value for _, line in headline_lines(lines) for values in line["values"].values() for value in values]
     return (
-        table(["", "unit", "Zabra", opponent, "factor"], 2, rows)
-        + f"\n\n{days}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
+        caption(facts)
+        + (f" etcd has version {facts['etcd']}." if facts.get("etcd") else "")
         + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs at best."
         + f" {sum(bool(run['void']) for run in runs)} of the {len(runs)} runs were [disturbed](../bench/README.md#method)."
     )
@@ -171,7 +186,7 @@ def chart(lines: dict[str, Line]) -> str:
     parts = [
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 {height}" font-family="sans-serif" font-size="14">',
         f'<rect width="800" height="{height}" fill="white"/>',
-        '<text x="16" y="26" font-size="16" font-weight="bold">How many times better than ZooKeeper 3.10</text>',
+        '<text x="16" y="26" font-size="16" font-weight="bold">How many times better than a tuned ZooKeeper 3.10</text>',
     ]
     for times in (1, 2, 5, 10, 20):
         colour = "#444" if times == 1 else "#ddd"
@@ -196,14 +211,9 @@ def replace_section(page: Path, name: str, script: str, text: str) -> None:
     page.write_text(f"{before}{begin}\n\n{text}\n\n{end}{rest.split(end, 1)[1]}")
 
 
-def write(lines: dict[str, Line], facts: dict[str, Any]) -> None:
-    if not headline_lines(lines):
-        return
-    replace_section(COMPARISON, "headlines", "bench/compare", headlines(lines, facts))
-    replace_section(COMPARISON, "cold", "bench/compare", cold_table(lines))
-    (DOCS / "benchmarks.svg").write_text(chart(lines))
-
-
-def write_tuned(lines: dict[str, Line], facts: dict[str, Any]) -> None:
-    if headline_lines(lines):
-        replace_section(COMPARISON, "tuned", "bench/compare", headlines(lines, facts, "tuned ZooKeeper"))
+def write(name: str, lines: dict[str, Line], facts: dict[str, Any]) -> None:
+    if name != "rates" and lines:
+        replace_section(COMPARISON, name, "bench/compare", f"{cold_table(lines)}\n\n{caption(facts)}")
+    elif headline_lines(lines):
+        replace_section(COMPARISON, name, "bench/compare", f"{rates_table(lines)}\n\n{rates_caption(lines, facts)}")
+        (DOCS / "benchmarks.svg").write_text(chart(lines))

@@ -1,7 +1,6 @@
 """Starts the servers that are compared: alone or three of them, fresh or on what another left."""
 
 import contextlib
-import functools
 import os
 import re
 import shutil
@@ -12,7 +11,6 @@ import tempfile
 import time
 from pathlib import Path
 
-from .certificates import Certificates
 from .machine import BENCH, HOME, die
 
 REFERENCE_MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
@@ -47,8 +45,6 @@ class Server:
         self.command, self.env = command, env
         self.process = None
         self.host = "localhost"
-        self.tls_port, self.tls = None, None  # Where clients go by TLS, and the directory they need.
-        self.loaded = False  # Whether the row that uses it has made its tree.
 
     def launch(self):
         self.log = open(self.directory / "out.log", "ab")
@@ -63,7 +59,7 @@ class Server:
 
     @property
     def address(self):
-        return f"{self.host}:{self.tls_port or self.port}"
+        return f"{self.host}:{self.port}"
 
     @property
     def pids(self):
@@ -135,8 +131,6 @@ class Server:
 class Ensemble:
     """Three servers of one kind."""
 
-    tls = None
-
     def __init__(self, name, servers):
         self.name, self.servers = name, servers
 
@@ -179,10 +173,6 @@ class Lab:
         self.options, self.java = options, java
         self.made = []
 
-    @functools.cached_property
-    def certificates(self):
-        return Certificates()
-
     def live_pids(self):
         return [pid for server in self.made for pid in server.pids]
 
@@ -203,19 +193,13 @@ class Lab:
         path.write_text("\n".join(lines) + "\n")
         return path
 
-    def make(self, name, port=None, extra=(), heap=None, jvm=(), myid=None, tls=False):
-        """A server that is not started yet. name: zabra, reference, reference tuned, … or limit.
-
-        tls: clients go to a port of their own, by TLS.
-        """
+    def make(self, name, port=None, extra=(), heap=None, jvm=(), myid=None):
+        """A server that is not started yet. name: zabra, reference, reference tuned, … or limit."""
         directory = Path(tempfile.mkdtemp(prefix="zabra-compare-", dir=self.options.directory))
-        free = free_ports(2)
-        port, tls_port = port or free[0], free[1] if tls else None
+        port = port or free_ports(1)[0]
         heap = heap or self.options.heap
         env = dict(os.environ, ZABRA_NO_BUILD="1", ZK_SERVER_HEAP=str(heap))
         flags = list(jvm)
-        if tls:
-            extra = [*extra, *self.certificates.config(tls_port)]
         if name == "limit":
             command = [HOME / "bin" / "zabra", "bench", "limit", "--port", str(port)]
             command += ["--log", directory / "log", *flags]
@@ -234,19 +218,14 @@ class Lab:
         if myid is not None:
             (directory / "data" / "myid").write_text(f"{myid}\n")
         server = Server(name, command, port, directory, env)
-        if tls:
-            server.tls_port, server.tls = tls_port, self.certificates.directory
         self.made.append(server)
         return server
 
     def start(self, name, **more):
         return self.make(name, **more).launch()
 
-    def start_three(self, name, heap=None, extra=(), data=None, jvm=(), cloud=None):
-        """data: what each of them finds on its disk, a copy of that directory.
-
-        cloud: a Cloud, which delays their syncs and packets.
-        """
+    def start_three(self, name, heap=None, extra=(), jvm=(), cloud=None):
+        """cloud: a Cloud, which delays their syncs and packets."""
         host = cloud.host if cloud else "127.0.0.1"
         ports = free_ports(9)
         lines = [
@@ -259,10 +238,6 @@ class Lab:
             self.make(name, port=ports[3 * i + 2], extra=lines, heap=heap, jvm=jvm, myid=i + 1)
             for i in range(3)
         ]
-        if data is not None:
-            for server in servers:
-                shutil.copytree(data, server.directory / "data", dirs_exist_ok=True)
-            os.sync()
         for server in servers:
             if cloud:
                 cloud.adopt(server)

@@ -1,22 +1,24 @@
-"""The numbers of all workloads, kept in bench/results/table.json.
+"""The numbers of one table, kept in a file of bench/results.
 
-Each value is kept as soon as it is measured. Values of the same commit and machine, measured in the same
+Each value is kept as soon as it counts. Values of the same commit and machine, measured in the same
 way, are rounds of one table, whichever call they come from. Any other call begins a new table.
 """
 
+import contextlib
+import copy
 import json
 
-from .machine import BENCH, say
+from .machine import say
 from .page import number
+from .steady import Trial
 
-STORE = BENCH / "results" / "table.json"
 CHANGED = "+"  # Behind a commit: the sources were not those of that commit.
 
 
 class Sheet:
     """lines: key → what it is and its values by server. A value is a number and why it is void."""
 
-    def __init__(self, facts, fresh=False, store=STORE):
+    def __init__(self, facts, fresh=False, store=None):
         """fresh: forgets all earlier values. store: where they are kept; None keeps nothing."""
         self.store = store
         self.stored = {"lines": {}, "seconds": {}, "turns": {}}
@@ -27,7 +29,7 @@ class Sheet:
                 self.stored, facts = earlier, of_all_calls(earlier["facts"], facts)
         self.stored["facts"] = facts
         self.lines, self.announced = self.stored["lines"], {}
-        self.round = 1
+        self.round, self.on_trial = 1, None
 
     def line(self, key, title, unit, better):
         """Announces a number. key: 'W1 setData'. better: 'more' or 'less'."""
@@ -36,12 +38,26 @@ class Sheet:
     def add(self, key, server, value, void=None):
         if value is None:
             return
-        line = self.lines.setdefault(key, self.announced[key])
+        lines = self.on_trial.lines if self.on_trial else self.lines
+        line = lines.setdefault(key, copy.deepcopy(self.announced[key]))
         line["values"].setdefault(server, []).append(
             {"value": value, "void": void, "round": self.round}
         )
         mark = f"  VOID: {void}" if void else ""
         say(f"{key:34s} {server:16s} {number(value)} {line['unit']}{mark}")
+        self.save()
+
+    @contextlib.contextmanager
+    def trial(self, turn, rounds):
+        """Keeps the new values apart. At the end, the last ones count as the rounds after that turn."""
+        self.on_trial = trial = Trial()
+        try:
+            yield trial
+        finally:
+            self.on_trial = None
+        for key, server, values in trial.last(rounds):
+            counted = self.lines.setdefault(key, copy.deepcopy(self.announced[key]))["values"].setdefault(server, [])
+            counted += [value | {"round": turn + place + 1} for place, value in enumerate(values)]
         self.save()
 
     def begin(self, group, rounds=1):

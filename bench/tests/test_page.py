@@ -41,19 +41,26 @@ class Page(unittest.TestCase):
 
     def test_the_page_shows_no_row_with_fewer_than_five_rounds(self) -> None:
         row = line("more", {"zabra": 5})
-        self.assertTrue(page.headline_lines({"W16 locks": row}))
+        self.assertTrue(page.headline_lines({"W16": row}))
         row["values"]["zabra"].pop()
-        self.assertFalse(page.headline_lines({"W16 locks": row}))
+        self.assertFalse(page.headline_lines({"W16": row}))
 
-    def test_a_cold_row_stands_above_its_warm_row_and_shows_its_rounds(self) -> None:
-        warm, cold = line("less", {"zabra": 1, "reference": 2}), line("less", {"zabra": 3})
+    def test_a_cold_row_shows_its_rounds(self) -> None:
+        cold = line("less", {"zabra": 3})
         del cold["values"]["zabra"][1:]
         self.assertEqual(
-            [
-                "| 100 watchers read 3 MB 20 times: CPU | ms | 3 | – | – | 1 |",
-                "| The same on warm servers | ms | 1 ±0% | 2 ±0% | 2.0 | 5 |",
-            ],
-            page.cold_table({"W19 reads CPU": warm, "W24 burst CPU": cold}).splitlines()[2:],
+            ["| Meanwhile: p99 of a bystander | ms | 3 | – | – | 1 |"],
+            page.cold_table({"W24 burst p99": cold}).splitlines()[2:],
+        )
+
+    def test_a_rate_stands_beside_its_cpu_time_etcd_and_the_limit(self) -> None:
+        lines = {
+            "W2 small": line("more", {"zabra": 8, "reference tuned": 2, "etcd": 1, "limit": 9}),
+            "W2 small CPU": line("less", {"zabra": 3, "reference tuned": 12, "etcd": 20}),
+        }
+        self.assertEqual(
+            ["| Writes of 100 bytes | ms | 8 ±0% | 2 ±0% | 4.0 | 3 / 12 | 1 ±0% | 9 ±0% |"],
+            page.rates_table(lines).splitlines()[2:],
         )
 
     def test_the_bar_of_a_worse_row_points_left(self) -> None:

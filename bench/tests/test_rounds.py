@@ -6,15 +6,13 @@ import tempfile
 import unittest
 from pathlib import Path
 from types import SimpleNamespace
-from unittest import mock
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from measure import page, rows, sheet  # noqa: E402
 from measure.remaining import Remaining  # noqa: E402
-from measure.rows import rates, snapshots, tls, tree  # noqa: E402
 
-sheet.say = tree.say = lambda text: None
+sheet.say = rows.say = lambda text: None
 
 FACTS = {"commit": "abc1234", "date": "2026-01-01", "how": "duration=3", "machine": "2 cores"}
 FACTS |= {"java": "25", "fsyncMicros": 100}
@@ -48,13 +46,13 @@ class Rounds(unittest.TestCase):
 
     def test_the_caption_covers_all_calls(self):
         def caption():
-            return page.headlines({}, json.loads(self.store.read_text())["facts"])
+            return page.rates_caption({}, json.loads(self.store.read_text())["facts"])
 
         self.call(1)
         self.call(2)
-        self.assertIn("\n2026-01-01, commit", caption())
+        self.assertIn("2026-01-01, commit", caption())
         self.call(3, date="2026-01-02", fsyncMicros=160)
-        self.assertIn("\n2026-01-01 to 2026-01-02, commit", caption())
+        self.assertIn("2026-01-01 to 2026-01-02, commit", caption())
         self.assertIn("takes 100 µs", caption())
 
     def test_a_table_never_mixes_commits_or_machines(self):
@@ -123,18 +121,11 @@ class Rounds(unittest.TestCase):
 
 
 class Sharing(unittest.TestCase):
-    def test_each_row_has_a_group(self):
-        grouped = {name for group in rows.GROUPS for name in group.names}
-        self.assertEqual(set(rows.ALL), grouped)
-
     def test_a_wanted_row_brings_no_other_of_its_group(self):
-        titles = [group.title({"W3"}) for group in rows.in_order({"W3"})]
-        self.assertEqual(["W3", "W3"], titles)
+        self.assertEqual(["W3"], [group.title({"W3"}) for group in rows.in_order("rates", {"W3"})])
 
     def test_each_kind_is_the_first_in_one_of_as_many_rounds(self):
-        firsts = [rows.rotated(rates.ALONE, turn)[0] for turn in range(4)]
-        self.assertEqual(list(rates.ALONE), firsts)
-        self.assertEqual(sorted(rates.ALONE), sorted(rows.rotated(rates.ALONE, 3)))
+        self.assertEqual(["abc", "bca", "cab"], ["".join(rows.rotated("abc", turn)) for turn in range(3)])
 
     def test_servers_that_stay_take_turns_and_continue_the_earlier_rounds(self):
         s = sheet.Sheet(FACTS, store=None)
@@ -142,78 +133,27 @@ class Sharing(unittest.TestCase):
         b = rows.Bench(SimpleNamespace(rounds=2), None, None, s, set(), turn=s.begin("W2", 2))
         self.assertEqual([(4, "a"), (4, "b"), (5, "b"), (5, "a")], [(s.round, name) for name in b.rounds("ab")])
 
-    def test_only_the_first_run_at_a_server_has_the_long_warm_up(self):
-        options = SimpleNamespace(warmup=5, rewarm=1.5, duration=3)
-        warmth = rates.Warmth(options)
-        runs = [warmth.shape(64, 16, 100) for _ in range(3)]
-        self.assertEqual([5, 1.5, 1.5], [run[run.index("--warmup") + 1] for run in runs])
 
-    def test_writes_of_all_kinds_come_in_the_same_order(self):
-        sequences = measured(rates.writes, {"W1", "W3"})
-        self.assertEqual(4, len(sequences))
-        self.assertEqual(["write", "write", "create"], sequences["zabra"])
-        self.assertEqual(sequences["zabra"], sequences["reference"])
-        self.assertEqual(sequences["zabra"], sequences["reference tuned"])
+class Steady(unittest.TestCase):
+    def counted(self, better="more", **rates):
+        """Each server has these rates in its rounds, and then keeps its last one."""
+        s = sheet.Sheet(FACTS, store=None)
+        s.line("W3", "a title", "op/s", better)
+        b = rows.Bench(SimpleNamespace(rounds=5), None, None, s, set())
+        for name in b.steady_rounds(list(rates), "W3"):
+            s.add("W3", name, rates[name].pop(0) if len(rates[name]) > 1 else rates[name][0])
+        return {name: [(v["round"], v["value"]) for v in values] for name, values in s.lines["W3"]["values"].items()}
 
-    def test_reads_of_all_kinds_come_in_the_same_order(self):
-        sequences = measured(rates.reads, {"W5", "W6"})
-        self.assertEqual(["read", "exists", "read", "read", "children"], sequences["zabra"])
-        for name in rates.ALONE:
-            self.assertEqual(sequences["zabra"], sequences[name], name)
+    def test_rounds_go_on_until_the_rates_of_both_products_have_stopped_rising(self):
+        counted = self.counted(zabra=[90, 100], reference=[10, 15, 20, 25, 30])
+        self.assertEqual([(turn, 100) for turn in range(1, 6)], counted["zabra"])
+        self.assertEqual([(turn, 30) for turn in range(1, 6)], counted["reference"])
 
-    def test_w6_alone_is_one_run_per_kind(self):
-        for name, runs in measured(rates.reads, {"W6"}).items():
-            self.assertEqual(["read"], runs, name)
+    def test_a_time_must_have_stopped_falling(self):
+        self.assertEqual([(turn, 5) for turn in range(1, 6)], self.counted("less", zabra=[9, 8, 7, 6, 5])["zabra"])
 
-
-    def test_by_tls_each_kind_reads_writes_and_has_a_crowd_after_a_rehearsal(self):
-        crowds = []
-
-        def crowd(server, occasion, *arguments, **cues):
-            crowds.append((server.name, occasion))
-            for action in cues.values():
-                action()
-            return {"connectMillis": 1}
-
-        with mock.patch.object(tls, "crowd", crowd), mock.patch.object(tls, "bench"):
-            sequences = measured(tls.tls, {"W15"})
-        for name in rates.THREE:
-            self.assertEqual(["read", "write"], sequences[name], name)
-            # With the JDK and with BoringSSL.
-            self.assertEqual(4, crowds.count((name, "storm")), name)
-
-
-def measured(group, wanted):
-    """The workloads that each kind of server is asked for."""
-    sequences = {}
-
-    class Started:
-        def __init__(self, name):
-            self.name, self.pids, self.pid = name, [], "self"
-
-        def __enter__(self):
-            return self
-
-        def __exit__(self, *ignored):
-            pass
-
-    def bench(server, workload, *arguments):
-        sequences.setdefault(server.name, []).append(workload)
-        latencies = {"p50": 1, "p99": 2}
-        return {
-            **{"errorCount": 0, "operationsPerSecond": 1, "latencyMicros": latencies},
-            "processes": [{"cpuMicrosPerOperation": 1}],
-        }
-
-    options = SimpleNamespace(warmup=5, rewarm=1.5, duration=3, servers="", baseline=None)
-    lab = SimpleNamespace(start=lambda name, **more: Started(name))
-    quiet = SimpleNamespace(measure=lambda lab, work: (work(), None))
-    real, rates.bench = rates.bench, bench
-    try:
-        group(rows.Bench(options, lab, quiet, sheet.Sheet(FACTS, store=None), wanted, turn=1))
-    finally:
-        rates.bench = real
-    return sequences
+    def test_a_rate_that_never_stops_rising_does_not_count(self):
+        self.assertEqual(["zabra"], list(self.counted(zabra=[1], reference=[2**turn for turn in range(20)])))
 
 
 class Left(unittest.TestCase):
@@ -228,20 +168,6 @@ class Left(unittest.TestCase):
         s.took("W5", 40)
         left.done()
         self.assertEqual(40 + 40, left.seconds())
-
-
-class Slices(unittest.TestCase):
-    def test_pairs_are_compared_not_all_with_all(self):
-        # The machine became ten times slower after the first pair: neither server did.
-        self.assertEqual(1.5, snapshots.ratio([100, 1000], [150, 1500]))
-
-    def test_each_server_is_the_first_of_a_pair_in_turns(self):
-        self.assertEqual(("a", "b"), snapshots.in_turns("a", "b", 0))
-        self.assertEqual(("b", "a"), snapshots.in_turns("a", "b", 1))
-
-    def test_slices_at_different_speeds_of_the_cpu_are_void(self):
-        self.assertIsNone(snapshots.unsteady([0.070, 0.075]))
-        self.assertIn("70 to 90 ms", snapshots.unsteady([0.070, 0.090]))
 
 
 if __name__ == "__main__":

@@ -4,9 +4,9 @@ import contextlib
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from . import applications, cloud, cold, crowds, failover, linearizable, rates, snapshots, start, tls, tree, ycsb
-
-ALL = [f"W{i}" for i in range(1, 26)]
+from .. import steady
+from ..machine import say
+from . import cloud, cold, others, rates, ycsb
 
 
 @dataclass(frozen=True)
@@ -29,29 +29,18 @@ class Group:
         return ", ".join(self.chosen(wanted))
 
 
-# In this order. What a row leaves behind is its group's business, and nobody else's:
-# every group starts its servers afresh. The tree of W10 is the one that W11 restarts with and whose
-# leader W13 kills.
-GROUPS = (
-    Group(("W5", "W6"), rates.reads, 120),
-    Group(("W1", "W3"), rates.writes, 100),
-    Group(("W2", "W3", "W4", "W16", "W19", "W20"), rates.three_servers, 500, keeps_servers=True),
-    Group(("W7",), crowds.watches, 50),
-    Group(("W8",), crowds.storm, 60),
-    Group(("W9",), crowds.ephemerals, 60),
-    Group(("W15",), tls.tls, 240),
-    Group(("W23",), applications.applications, 150),
-    Group(("W17",), linearizable.reads, 40, keeps_servers=True),
-    Group(("W21",), ycsb.ycsb, 80, keeps_servers=True),
-    Group(("W22",), cloud.cloud, 40, keeps_servers=True),
-    Group(("W18",), linearizable.beside_etcd, 40),
-    Group(("W14",), start.start, 100),
-    Group(("W24",), cold.idle_then_burst, 150),
-    Group(("W25",), cold.deployment, 200),
-    Group(("W12",), snapshots.snapshots, 100),
-    Group(("W13",), failover.failover, 30),
-    Group(("W10", "W11", "W13"), tree.tree, 180),
-)
+# By the table of docs/benchmarks.md that shows them. Every group starts its servers afresh.
+GROUPS = {
+    "rates": (
+        Group(("W2", "W3", "W16", "W17", "W19"), rates.three_servers, 110, keeps_servers=True),
+        Group(("W21",), ycsb.ycsb, 60, keeps_servers=True),
+        Group(("W22",), cloud.cloud, 45, keeps_servers=True),
+        Group(("W18",), others.etcd_and_limit, 50, keeps_servers=True),
+    ),
+    "idle": (Group(("W24",), cold.idle_then_burst, 700),),
+    "deployment": (Group(("W25",), cold.deployment, 500),),
+}
+ALL = sorted({name for groups in GROUPS.values() for group in groups for name in group.names}, key=lambda n: int(n[1:]))
 
 
 @dataclass
@@ -84,6 +73,20 @@ class Bench:
             self.sheet.round = self.turn + turn + 1
             yield from rotated(servers, turn)
 
+    def steady_rounds(self, servers, *keys):
+        """The same, until these lines have stopped improving for every server. Only the last rounds count."""
+        if not servers:
+            return
+        with self.sheet.trial(self.turn, self.options.rounds) as trial:
+            for turn in range(max(steady.ROUNDS_MAX, self.options.rounds)):
+                yield from rotated(servers, turn)
+                rising = trial.rising(keys)
+                if not rising and turn + 1 >= self.options.rounds:
+                    return
+            for key, name in rising:
+                say(f"{key} {name} does not count: it is still rising")
+                trial.forget(key, name)
+
     def measure(self, work):
         return self.quiet.measure(self.lab, work)
 
@@ -93,6 +96,6 @@ def rotated(names, turn):
     return [*names[first:], *names[:first]]
 
 
-def in_order(wanted):
-    """The groups that have one of the wanted rows."""
-    return [group for group in GROUPS if group.chosen(wanted)]
+def in_order(table, wanted):
+    """The groups of a table that have one of the wanted rows."""
+    return [group for group in GROUPS[table] if group.chosen(wanted)]

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from ..machine import BENCH, die, say
 from ..servers import Server
-from .rates import Warmth, announce, p50, rate, warm
+from .rates import THREE, announce, p50, rate, warm
 
 if TYPE_CHECKING:
     from . import Bench
@@ -65,10 +65,9 @@ def cloud(b: "Bench") -> None:
         return
     announce(b, "W22 setData", "as in a cloud: setData 64×16, 100 B")
     b.sheet.line("W22 one", "as in a cloud: one write at a time: p50", "µs", "less")
-    with delays(b) as made, b.ensembles("zabra", "reference", cloud=made) as ensembles:
+    with delays(b) as made, b.ensembles(*THREE, cloud=made) as ensembles:
         for ensemble in ensembles:
             warm(b, ensemble)
-        warmth = Warmth(b.options, warm=True)
-        for ensemble in b.rounds(ensembles):
-            rate(b, ensemble, "W22 setData", "write", warmth.shape(64, 16, 100))
-            b.sheet.add("W22 one", ensemble.name, *p50(b, ensemble.leader(), "write", warmth))
+        for ensemble in b.steady_rounds(ensembles, "W22 setData", "W22 one"):
+            rate(b, ensemble, "W22 setData", "write")
+            b.sheet.add("W22 one", ensemble.name, *p50(b, ensemble.leader(), "write"))

@@ -1,4 +1,4 @@
-"""W24 and W25: the first minute of three servers, whose code is not compiled yet."""
+"""W24 and W25: three servers that have had no load, so that their busy code is not compiled yet."""
 
 # The older modules of this package have no types.
 # mypy: allow-untyped-calls
@@ -13,21 +13,22 @@ from typing import TYPE_CHECKING
 from ..generator import environment
 from ..machine import HOME, proportional_bytes
 from ..servers import Ensemble
-from ..stock_client import MAX_BUFFER, StockClient, clients
-from .large import with_bystander
+from ..stock_client import MAX_BUFFER, Run, StockClient, clients
 
 if TYPE_CHECKING:
     from . import Bench
 
 KINDS = ("zabra", "reference")
 DEPLOYMENT = "deployment 1000"
+IDLE_MINUTES = (1, 10)
 RETURN = "return 1000"
 ADMINISTRATORS = "load.administrators=ip:127.0.0.1;ip:::1"
 
 
 def idle_then_burst(b: "Bench") -> None:
     quiet = "50 sessions and one write a second"
-    b.sheet.line("W24 idle CPU", f"{quiet}: CPU of a server", "% of a core", "less")
+    for minute in IDLE_MINUTES:
+        b.sheet.line(f"W24 minute {minute}", f"{quiet}: CPU of a server in minute {minute}", "% of a core", "less")
     b.sheet.line("W24 idle memory", f"{quiet}: PSS of a server", "MB", "less")
     burst = "then 100 watchers read 3 MB 20 times"
     b.sheet.line("W24 burst CPU", f"{burst}: server CPU", "s", "less")
@@ -45,11 +46,19 @@ def idle(b: "Bench", users: list[StockClient]) -> None:
     """Idle ensembles do not disturb each other, so they all wait at the same time."""
     with ThreadPoolExecutor(len(users)) as threads:
         list(threads.map(lambda user: user.run("quiet 10"), users))
-        runs = list(threads.map(lambda user: user.run(f"quiet {b.options.idle_seconds}"), users))
-    for user, run in zip(users, runs):
-        pids = user.ensemble.pids
-        b.sheet.add("W24 idle CPU", user.name, 100 * run.cpu_seconds / run.seconds / len(pids))
-        b.sheet.add("W24 idle memory", user.name, statistics.mean(map(proportional_bytes, pids)) / 1e6)
+        for minute in range(1, IDLE_MINUTES[-1] + 1):
+            runs = list(threads.map(lambda user: user.run("quiet 60"), users))
+            for user, run in zip(users, runs):
+                if minute in IDLE_MINUTES:
+                    share = run.cpu_seconds / run.seconds / len(user.ensemble.pids)
+                    b.sheet.add(f"W24 minute {minute}", user.name, 100 * share)
+    for user in users:
+        b.sheet.add("W24 idle memory", user.name, statistics.mean(map(proportional_bytes, user.ensemble.pids)) / 1e6)
+
+
+def with_bystander(user: StockClient, bystander: StockClient, workload: str) -> tuple[Run, float]:
+    bystander.ask("prepare bystander 3")
+    return user.run(workload), bystander.ask("run bystander 3")
 
 
 def deployment(b: "Bench") -> None:

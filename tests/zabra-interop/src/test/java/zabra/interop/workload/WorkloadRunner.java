@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reads lines such as {@code prepare queue 100} and {@code run queue 100}: a step, a workload and
- * its size. It answers each with a number.
+ * Reads lines such as {@code prepare lock 2} and {@code run lock 2}: a step, a workload and its
+ * size. It answers each with a number.
  */
 final class WorkloadRunner {
     private WorkloadRunner() {}
@@ -43,11 +43,8 @@ final class WorkloadRunner {
             case "quiet" -> new QuietSessions(sessions, root, size);
             case "deployment" -> new Deployment(sessions, root, size);
             case "return" -> new ReturningSessions(sessions, size);
-            case "queue" -> new QueueListing(sessions, root, size);
-            case "watches" -> new ManyWatches(sessions, root, size);
             case "lock" -> new CuratorLock(sessions, root, size);
-            case "cache" -> new CuratorLoad(sessions, root, size);
-            case "insert", "a", "b", "c", "d" -> new Ycsb(sessions, name, size);
+            case "insert", "a", "c" -> new Ycsb(sessions, name, size);
             default -> throw new IllegalArgumentException("no workload is called " + name);
         };
     }

@@ -10,7 +10,7 @@ import org.apache.zookeeper.ZooKeeper;
 /**
  * The mixes of YCSB with the parameters of Oxia's report: ten clients, values of 64 bytes, and keys
  * that follow Zipf's law with an exponent of 1.1. "insert" creates the keys, once. "a" has 50 %
- * reads, "b" 95 % and "c" 100 %. "d" is like "b", but prefers the newest keys.
+ * reads, and "c" has only reads.
  */
 final class Ycsb implements Workload {
     private static final String ROOT = "/ycsb";
@@ -63,12 +63,7 @@ final class Ycsb implements Workload {
     }
 
     private long readAndUpdate(int client) throws Exception {
-        int readPercent =
-                switch (mix) {
-                    case "a" -> 50;
-                    case "c" -> 100;
-                    default -> 95;
-                };
+        int readPercent = mix.equals("a") ? 50 : 100;
         SplittableRandom random = new SplittableRandom(client);
         Window window = new Window(IN_FLIGHT);
         long start = System.nanoTime();
@@ -90,8 +85,7 @@ final class Ycsb implements Workload {
 
     private int nextKey(SplittableRandom random) {
         int found = Arrays.binarySearch(weights, random.nextDouble(weights[weights.length - 1]));
-        int rank = found < 0 ? -found - 1 : found;
-        return mix.equals("d") ? weights.length - 1 - rank : rank;
+        return found < 0 ? -found - 1 : found;
     }
 
     private static String path(int key) {
