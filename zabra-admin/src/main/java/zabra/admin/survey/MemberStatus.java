@@ -51,6 +51,8 @@ public record MemberStatus(
         HANGS_UP,
         /** We do not accept its certificate. */
         WRONG_CERTIFICATE,
+        /** TLS fails with certificate files that the server on our own machine does not use yet. */
+        OWN_CERTIFICATE,
         /** It has accepted the connection, and has not answered for as long as a client waits. */
         SILENCE,
         /** Its answer, or that with its facts, may still come. */

@@ -18,6 +18,12 @@ public final class Findings {
             return FindingKind.SERVER_LATE.found("It has not answered yet.");
         }
         String text = "It " + server.absence() + ".";
+        if (server.obstacle() == MemberStatus.Obstacle.OWN_CERTIFICATE) {
+            return FindingKind.SERVER_UNASKED.found(
+                    text,
+                    "Mend the certificate files on this machine, or run zabra status on another"
+                            + " server.");
+        }
         if (server.mode() == MemberStatus.Mode.UNKNOWN
                 || server.address().equals(MemberStatus.NO_ADDRESS)) {
             return FindingKind.SERVER_UNASKED.found(text);
@@ -26,7 +32,7 @@ public final class Findings {
                 switch (server.obstacle()) {
                     case SILENCE ->
                             "Look at its machine: the process may be frozen, or overloaded.";
-                    case HANGS_UP, WRONG_CERTIFICATE ->
+                    case HANGS_UP, WRONG_CERTIFICATE, OWN_CERTIFICATE ->
                             "Check its certificate, its authorities and its limits on connections.";
                     case NONE, PORT_CLOSED, UNREACHABLE, LATE, NOT_ALLOWED ->
                             server.hasAnswered()

@@ -315,9 +315,13 @@ public sealed interface QuorumMessage {
      * @param problem why the probe has failed, for operators; empty if it has succeeded
      */
     record Probed(long round, long target, String problem) implements QuorumMessage {
-        /** The problem if the target would refuse the server that has probed it. */
+        /**
+         * The problem if the target would refuse the server that has probed it. A leader compares
+         * this text, so it is part of the protocol.
+         */
         public static final String NOT_ADMITTED =
-                "member.admit=listed refuses the caller there, and the log there says why";
+                "member.admit=listed refuses the connection. The log of the refusing server says"
+                        + " why";
     }
 
     /**

@@ -307,11 +307,12 @@ final class MemberSearch {
                         || silent.obstacle() == MemberStatus.Obstacle.WRONG_CERTIFICATE;
         return tls && waits && refused
                 ? MemberStatus.of(
-                        silent.sid(),
-                        MemberStatus.NO_ADDRESS,
-                        MemberStatus.Mode.UNKNOWN,
-                        "TLS fails with the new certificate files on this machine, which the server"
-                                + " does not use yet")
+                                silent.sid(),
+                                MemberStatus.NO_ADDRESS,
+                                MemberStatus.Mode.UNKNOWN,
+                                "TLS fails with the new certificate files on this machine, which"
+                                        + " the server does not use yet")
+                        .with(MemberStatus.Obstacle.OWN_CERTIFICATE)
                 : silent;
     }
 
