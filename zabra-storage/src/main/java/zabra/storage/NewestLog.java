@@ -19,7 +19,7 @@ import zabra.protocol.Zxid;
 public final class NewestLog {
     static final String NAME = "newestLog";
 
-    private static final String PAGE = " \"A lost log\" in docs/operations.md";
+    private static final String PAGE = " \"A lost log\" in docs/recovery.md";
     private static final int LENGTH_MAX = 64;
     private static final String ZXID = "([0-7]?[0-9a-f]{1,15})";
     private static final Pattern TEXT =

@@ -144,18 +144,18 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a server has [damaged files](operations.md#damaged-files)",
+            "a server has [damaged files](recovery.md#damaged-files)",
             "Check the disk, and wait until the server has replaced the data:"
-                    + " docs/operations.md#damaged-files"),
+                    + " docs/recovery.md#damaged-files"),
     SERVER_LOG_MISSING(
             "server-log-missing",
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a server has [no transaction log](operations.md#a-lost-log), and does not vote until"
+            "a server has [no transaction log](recovery.md#a-lost-log), and does not vote until"
                     + " it has copied the data",
             "Mount the volume, or correct dataLogDir, and restart the server. If the log is lost"
-                    + " for good and nobody leads, see docs/operations.md#a-lost-log"),
+                    + " for good and nobody leads, see docs/recovery.md#a-lost-log"),
     SERVER_LOG_LOST(
             "server-log-lost",
             Scope.STATUS,
@@ -163,7 +163,7 @@ public enum FindingKind {
             StopRule.NONE,
             "a server has started without its transaction log, so acknowledged writes may be lost",
             "Look at dataLogDir and at the data, and then delete version-2/lostLog in dataDir:"
-                    + " docs/operations.md#a-lost-log"),
+                    + " docs/recovery.md#a-lost-log"),
     SERVER_ALONE(
             "server-alone",
             Scope.STATUS,
@@ -288,7 +288,7 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a [saved copy](operations.md#saved-copies) may hold dropped writes",
+            "a [saved copy](recovery.md#saved-copies) may hold dropped writes",
             "Compare the copy with the tree, and delete it if you need none of these writes."),
     SYNC_OFF(
             "sync-off",
@@ -398,7 +398,7 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "only the servers' own user is an administrator",
-            "Set load.administrators: docs/load.md#administrators"),
+            "Set load.administrators: docs/rights.md#administrators"),
     DISK_UNGUARDED(
             "disk-unguarded",
             Scope.STATUS,
@@ -463,7 +463,7 @@ public enum FindingKind {
             StopRule.NONE,
             "a member runs ZooKeeper, or has not shown its findings",
             "Run zabra status zoo.cfg as the server's user, or ask as an administrator:"
-                    + " docs/security.md#who-may-do-what. If the servers require a login, also log"
+                    + " docs/rights.md. If the servers require a login, also log"
                     + " in."),
     RESTART_UNKNOWN(
             "restart-unknown",

@@ -66,14 +66,14 @@ final class AccessKeys {
             KEYS.own("load.administrators", identities(), List.of())
                     .live()
                     .means(
-                            "the [administrators](load.md#administrators): identities as in an ACL,"
-                                    + " separated by semicolons");
+                            "the [administrators](rights.md#administrators): identities as in an"
+                                    + " ACL, separated by semicolons");
     static final Applied<Boolean> LOCAL_ACCESS =
             KEYS.own("local.access", trueOrFalse(), true)
                     .with(PROTECTS)
                     .means(
                             "the system user who runs the server can [act as the super"
-                                + " user](load.md#local-access) on its machine, and the users of"
+                                + " user](rights.md#local-access) on its machine, and the users of"
                                 + " other members can administer it");
 
     private AccessKeys() {}

@@ -48,8 +48,8 @@ final class StorageKeys {
             KEYS.own("scrub.interval", interval("").orNothing(), Duration.ofHours(6))
                     .means(
                             "the pause before each [check of the"
-                                + " files](operations.md#damaged-files), in hours or with a unit;"
-                                + " 0: no regular checks");
+                                    + " files](recovery.md#damaged-files), in hours or with a unit;"
+                                    + " 0: no regular checks");
     static final Applied<Long> SCRUB_RATE =
             KEYS.own(
                             "scrub.bytesPerSecond",
@@ -126,7 +126,7 @@ final class StorageKeys {
                                 + " `dataLogDir` has a file `initialize`; `agreed`: only when every"
                                 + " voter of the ensemble has reported that it has no data. With"
                                 + " `agreed`, a server that has [lost its"
-                                + " log](operations.md#a-lost-log) also neither votes nor serves");
+                                + " log](recovery.md#a-lost-log) also neither votes nor serves");
 
     private StorageKeys() {}
 

@@ -124,7 +124,7 @@ final class TlsKeySet {
                         quorum
                                 ? "a server's certificate must have its host name. With"
                                         + " `ssl.quorum.keyStore.location` this is [only"
-                                        + " checked](security.md#host-names-between-servers)"
+                                        + " checked](tls.md#host-names-between-servers)"
                                         + " if you set this key, or `fips-mode=false`"
                                 : "false: also switches `ssl.clientHostnameVerification`" + " off");
     }

@@ -52,7 +52,7 @@ final class TlsKeys {
                     .own("tls.boringSsl", trueOrFalse(), false)
                     .with(PROTECTS)
                     .means(
-                            "the client ports use [BoringSSL](security.md#cheaper-handshakes)"
+                            "the client ports use [BoringSSL](tls.md#cheaper-handshakes)"
                                     + " instead of the TLS of the JDK");
 
     static final Applied<Integer> PORT =

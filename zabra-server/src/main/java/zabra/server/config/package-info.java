@@ -1,6 +1,6 @@
 /**
- * The configuration, read once at start from {@code zoo.cfg}, system properties, environment and
- * command line into immutable records, one per concern.
+ * The configuration, read at a start or a reload from {@code zoo.cfg}, system properties,
+ * environment and command line into immutable records, one per concern.
  *
  * <p>Invariants: every key is declared once as applied ({@link KeyGroup}), accepted without effect
  * ({@link IgnoredKeys}) or refused ({@link RefusedKeys}). What ZooKeeper starts with means the same

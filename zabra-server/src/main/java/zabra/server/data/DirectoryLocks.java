@@ -42,7 +42,7 @@ public final class DirectoryLocks implements Closeable {
                         warnings.accept(
                                 loss.problem()
                                         + ". Check dataLogDir and its volume, and see \"A lost"
-                                        + " log\" in docs/operations.md"));
+                                        + " log\" in docs/recovery.md"));
         DirectoryLocks taken = new DirectoryLocks();
         boolean done = false;
         try {

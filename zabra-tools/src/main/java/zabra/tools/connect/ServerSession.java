@@ -161,7 +161,7 @@ final class ServerSession implements AutoCloseable {
                     kind,
                     "only an administrator may do this. Log in with --auth-file, SASL or TLS. Or"
                             + " give the server's zoo.cfg, as its user on its machine. See"
-                            + " docs/security.md#who-may-do-what",
+                            + " docs/rights.md",
                     failure);
         }
         return new AdminException(

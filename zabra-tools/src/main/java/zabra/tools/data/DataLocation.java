@@ -148,7 +148,7 @@ public record DataLocation(Path place, Path log) {
                     "the directory of the transaction log is missing: "
                             + noted.get()
                             + ". Mount its volume. If the log is lost for good, create that"
-                            + " directory, and see \"A lost log\" in docs/operations.md");
+                            + " directory, and see \"A lost log\" in docs/recovery.md");
         }
         if (!Files.isDirectory(given) || !given.toRealPath().equals(noted.get())) {
             throw new IOException(

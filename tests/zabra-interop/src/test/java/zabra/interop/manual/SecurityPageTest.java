@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.fixtures.OwnPorts;
 
-/** Types all shell commands of {@code docs/security.md} and then of {@code docs/logins.md}. */
+/** Types all shell commands of {@code docs/tls.md} and then of {@code docs/logins.md}. */
 final class SecurityPageTest {
     private static final Pattern COMMANDS =
             Pattern.compile("^```sh\\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
@@ -53,7 +53,7 @@ final class SecurityPageTest {
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void everyCommandWorks() throws Exception {
         String page =
-                Files.readString(Path.of("../..", "docs", "security.md"))
+                Files.readString(Path.of("../..", "docs", "tls.md"))
                         + Files.readString(Path.of("../..", "docs", "logins.md"));
         List<String> commands =
                 COMMANDS.matcher(page)

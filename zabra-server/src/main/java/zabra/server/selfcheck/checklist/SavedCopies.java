@@ -31,7 +31,7 @@ final class SavedCopies {
                                         + " in dataDir may hold writes that the ensemble has"
                                         + " dropped.",
                                 "Delete it if you need none of these writes"
-                                        + " (docs/operations.md#saved-copies). "
+                                        + " (docs/recovery.md#saved-copies). "
                                         + comparison(name)));
             }
         }

@@ -112,7 +112,7 @@ public final class DeclaredMetrics {
         t.own("damaged_snapshots_count", "how often a snapshot was found damaged")
                 .count(s -> s.disks.damagedSnapshots());
         MetricTable<DamageStats> files = t.part(s -> s.disks.damage());
-        files.own("scrub_passes_count", "[checks of the files](operations.md#damaged-files)")
+        files.own("scrub_passes_count", "[checks of the files](recovery.md#damaged-files)")
                 .count(DamageStats::passes);
         files.own("damaged_files", "the findings of these checks").gauge(DamageStats::damagedFiles);
         files.own("set_aside_files", "files named `damaged-*`").gauge(DamageStats::setAsideFiles);

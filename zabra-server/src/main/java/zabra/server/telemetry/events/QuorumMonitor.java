@@ -201,7 +201,7 @@ public final class QuorumMonitor {
     private static String describe(Abstention why) {
         String text = " This server does not vote, because " + why.text() + ".";
         return why == Abstention.WITHOUT_LOG
-                ? text + " See \"A lost log\" in docs/operations.md."
+                ? text + " See \"A lost log\" in docs/recovery.md."
                 : text;
     }
 
