@@ -10,7 +10,7 @@
     </parent>
     <artifactId>zabra-bench</artifactId>
     <name>zabra-bench</name>
-    <description>The load generator of zabra bench</description>
+    <description>The load generator of zabra bench, and the checks of zabra canary</description>
 
     <dependencies>
         <dependency>
@@ -31,6 +31,11 @@
         <dependency>
             <groupId>org.hdrhistogram</groupId>
             <artifactId>HdrHistogram</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <scope>provided</scope>
         </dependency>
         <!-- Certificates for tests of TLS. -->
         <dependency>

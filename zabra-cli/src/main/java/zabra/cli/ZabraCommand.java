@@ -19,6 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 import zabra.cli.access.AccessCommand;
 import zabra.cli.aot.AotCommand;
 import zabra.cli.bench.BenchCommand;
+import zabra.cli.canary.CanaryCommand;
 import zabra.cli.check.CheckCommand;
 import zabra.cli.check.StatusCommand;
 import zabra.cli.client.AskCommand;
@@ -132,7 +133,11 @@ final class ZabraCommand implements Runnable {
                             "Read and tidy a server's files",
                             List.of(LogCommand.class, SnapshotCommand.class, PurgeCommand.class)),
                     new Task(
-                            "Measure and test", List.of(BenchCommand.class, SimulateCommand.class)),
+                            "Measure and test",
+                            List.of(
+                                    CanaryCommand.class,
+                                    BenchCommand.class,
+                                    SimulateCommand.class)),
                     new Task(
                             "Look after the installation",
                             List.of(AotCommand.class, IdleCommand.class, VersionCommand.class)));
@@ -188,7 +193,9 @@ final class ZabraCommand implements Runnable {
             text.append("%n%s:%n".formatted(task.heading()));
             for (Class<?> type : task.commands()) {
                 Command command = type.getAnnotation(Command.class);
-                text.append("  %-14s%s%n".formatted(command.name(), command.description()[0]));
+                if (!command.hidden()) {
+                    text.append("  %-14s%s%n".formatted(command.name(), command.description()[0]));
+                }
             }
         }
         return text.toString();

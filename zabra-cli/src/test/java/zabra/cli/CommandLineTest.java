@@ -48,6 +48,7 @@ final class CommandLineTest {
         LEFT_OUT.put("backup", "--auth --auth-file --local");
         LEFT_OUT.put("check", "");
         LEFT_OUT.put("status", "");
+        LEFT_OUT.put("canary", "--local");
         LEFT_OUT.put("bench", "--local");
         LEFT_OUT.put("bench crowd", "--local");
     }
@@ -253,8 +254,11 @@ final class CommandLineTest {
         String help = Run.of("--help").out();
         assertThat(help).contains("\nBack up and recover:\n  backup ");
         for (String name : COMMANDS.get("").subcommands().keySet()) {
-            assertThat(help).containsOnlyOnce("\n  " + name + " ");
+            if (!name.equals("idle")) {
+                assertThat(help).containsOnlyOnce("\n  " + name + " ");
+            }
         }
+        assertThat(help).doesNotContain("idle");
         assertThat(Run.of("bench", "--help").out())
                 .contains("Commands:", "crowd")
                 .doesNotContain("Back up");

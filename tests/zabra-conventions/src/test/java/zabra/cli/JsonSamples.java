@@ -53,6 +53,7 @@ final class JsonSamples {
             diff: /app --from ~/store --since 0x100000001
             log: ~/1.cfg --path /app --kind set
             snapshot: ~/data1/version-2/snapshot.0
+            canary: -s SERVER --state ~/canary.json --duration 2s
             bench: write -s SERVER --quiet --connections=1 --znodes=1 --operations=20 --warmup=0
             """;
 

@@ -27,10 +27,10 @@ public final class BenchReport {
         out.format(
                 "  throughput  %,.0f op/s (%,d operations, %,d errors)\n",
                 result.operationsPerSecond(), result.all().operations(), result.errorCount());
-        latency(out, "latency", result.all());
+        out.format("%s\n", latency("latency", result.all()));
         if (result.reads().operations() > 0 && result.writes().operations() > 0) {
-            latency(out, "  reads", result.reads());
-            latency(out, "  writes", result.writes());
+            out.format("%s\n", latency("  reads", result.reads()));
+            out.format("%s\n", latency("  writes", result.writes()));
         }
         for (BenchResult.ProcessCost cost : result.processes()) {
             out.format(
@@ -54,9 +54,10 @@ public final class BenchReport {
         return out.toString();
     }
 
-    private static void latency(Formatter out, String name, LatencySummary latency) {
-        out.format(
-                "  %-10s  p50 %s  p90 %s  p99 %s  p99.9 %s  max %s\n",
+    /** One line of percentiles, without an end. */
+    public static String latency(String name, LatencySummary latency) {
+        return String.format(
+                "  %-10s  p50 %s  p90 %s  p99 %s  p99.9 %s  max %s",
                 name,
                 time(latency.p50Micros()),
                 time(latency.p90Micros()),
@@ -139,7 +140,8 @@ public final class BenchReport {
                 .put("maxMicros", interval.maxMicros());
     }
 
-    private static JsonObject json(LatencySummary latency) {
+    /** In microseconds. */
+    public static JsonObject json(LatencySummary latency) {
         return new JsonObject()
                 .put("operations", latency.operations())
                 .put("mean", latency.meanMicros())

@@ -12,7 +12,8 @@ public record LatencySummary(
         double p999Micros,
         double maxMicros) {
 
-    static LatencySummary of(Histogram latencies) {
+    /** Of a histogram of nanoseconds. */
+    public static LatencySummary of(Histogram latencies) {
         if (latencies.getTotalCount() == 0) {
             return new LatencySummary(0, 0, 0, 0, 0, 0, 0);
         }

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -37,6 +36,7 @@ import zabra.tools.backup.WriteCheck;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.Ticker;
 import zabra.tools.keys.BackupKeys;
+import zabra.tools.metrics.MetricsPort;
 import zabra.tools.s3.Retries;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Periods;
@@ -94,8 +94,7 @@ final class ContinuousOptions {
     void run(DataLocation location, ConnectionOptions connection, KeyOptions key, Report report)
             throws IOException, InterruptedException {
         Consumer<String> notes = notes(report);
-        HttpPortOptions metrics =
-                new HttpPortOptions(metricsPort, Objects.requireNonNullElse(metricsAddress, ""));
+        HttpPortOptions metrics = MetricsPort.options(metricsPort, metricsAddress);
         String supervise = once || dryRun ? null : System.getenv(Supervisor.VARIABLE);
         if ("true".equals(supervise)) {
             new Supervisor(sameCommand(), InstantSource.system(), report.out()::println, notes)
@@ -206,11 +205,10 @@ final class ContinuousOptions {
         if (name != null && !name.matches("\\w[\\w.-]*")) {
             throw report.usage("--name may have only letters, digits and . _ -");
         }
-        if (metricsPort < 0 || metricsPort > 65_535) {
-            throw report.usage("--metrics-port must be a port number");
-        }
-        if (metricsAddress != null && (metricsPort == 0 || metricsAddress.isBlank())) {
-            throw report.usage("--metrics-address needs an address, and --metrics-port");
+        try {
+            MetricsPort.options(metricsPort, metricsAddress);
+        } catch (IllegalArgumentException e) {
+            throw report.usage(e.getMessage(), e);
         }
     }
 

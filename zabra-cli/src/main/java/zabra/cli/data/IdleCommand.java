@@ -7,6 +7,7 @@ import zabra.cli.terminal.Subcommand;
 /** Holds a container open. */
 @Command(
         name = "idle",
+        hidden = true,
         description = {
             "Does nothing until it is stopped.",
             "",

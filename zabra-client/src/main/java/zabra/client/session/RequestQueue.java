@@ -103,7 +103,7 @@ final class RequestQueue {
         Request request = sent.peek();
         if (request == null || request.xid != header.xid()) {
             throw new MarshallingException(
-                    "the reply to request "
+                    SessionMachine.MISPLACED_REPLY
                             + header.xid()
                             + " came for "
                             + (request == null ? "none" : request.xid));

@@ -30,6 +30,9 @@ public final class SessionMachine {
     /** The reason of a session that has expired. */
     public static final String EXPIRED = "the session has expired";
 
+    /** The reason of a disconnection contains this text if a reply came out of order. */
+    public static final String MISPLACED_REPLY = "the reply to request ";
+
     static final String AUTH_FAILED = "authentication failed";
     private static final long ALL = Long.MAX_VALUE;
 

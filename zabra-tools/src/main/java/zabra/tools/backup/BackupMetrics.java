@@ -4,15 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import zabra.network.http.HttpAnswer;
-import zabra.network.http.HttpLimits;
 import zabra.network.http.HttpPortOptions;
 import zabra.network.http.HttpServer;
-import zabra.server.views.prometheus.PrometheusReport;
+import zabra.tools.metrics.MetricsPort;
 
 /** Says how old a continuous backup is. Thread-safe. */
 public final class BackupMetrics {
@@ -76,19 +72,6 @@ backup_failures_total %s
 
     /** Serves {@code /metrics} until the result is closed. */
     public HttpServer serve(HttpPortOptions port) throws IOException {
-        HttpServer server = new HttpServer(HttpLimits.DEFAULT);
-        try {
-            server.start(
-                    "--metrics-port",
-                    port,
-                    Optional.empty(),
-                    Map.of(
-                            "/metrics",
-                            _ -> new HttpAnswer(200, PrometheusReport.CONTENT_TYPE, text())));
-            return server;
-        } catch (IOException e) {
-            server.close();
-            throw e;
-        }
+        return MetricsPort.serve(port, this::text);
     }
 }

@@ -1,0 +1,164 @@
+package zabra.bench.canary;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import zabra.bench.canary.Probe.Action;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Paths;
+
+/**
+ * Says which requests a session sends next, and judges their answers. It is pure, and its memory is
+ * bounded. After a finding its knowledge is wrong, so the canary replaces it.
+ */
+final class Checker {
+    /** Versions and sequence numbers are signed 32-bit numbers. */
+    private static final int COUNTER_MAX = 2_000_000_000;
+
+    private static final List<Action> LOCK = List.of();
+
+    /** Each session goes through these rounds. Each round writes, so it also shows an outage. */
+    private static final List<List<Action>> ROUNDS =
+            List.of(
+                    List.of(Action.SYNC, Action.GET, Action.SET),
+                    List.of(Action.SET, Action.GET),
+                    LOCK,
+                    List.of(Action.GET, Action.SET),
+                    List.of(Action.SET, Action.SET, Action.GET),
+                    LOCK);
+
+    /** The turn at which a session works on the lock. */
+    static final int LOCK_TURN = ROUNDS.indexOf(LOCK);
+
+    /**
+     * Requests that a session sends at once, and what was known before they were sent. Only that
+     * knowledge may be demanded of the answers.
+     */
+    record Round(
+            int session,
+            List<Probe> probes,
+            @Nullable Answer floor,
+            EphemeralCheck.Due due,
+            @Nullable AbsenceCheck absence) {}
+
+    private final Probes probes;
+    private final Verdict verdict;
+    private final Set<Integer> open;
+    private final ValueCheck values;
+    private final LockCheck lock;
+    private final EphemeralCheck ephemerals;
+    private @Nullable AbsenceCheck absence;
+    private boolean isWornOut;
+
+    /**
+     * @param open the numbers of the sessions that the canary uses. The caller keeps them current
+     */
+    Checker(Probes probes, Verdict verdict, Set<Integer> open, List<Write> remembered) {
+        this.probes = probes;
+        this.verdict = verdict;
+        this.open = open;
+        values = new ValueCheck(probes, verdict, remembered);
+        lock = new LockCheck(probes, verdict, open);
+        ephemerals = new EphemeralCheck(probes, verdict);
+    }
+
+    /** A session has only one round at a time. {@code turn} chooses among the kinds. */
+    Round begin(int session, long turn) {
+        return new Round(session, plan(session, turn), values.newest(), ephemerals.due(), absence);
+    }
+
+    private List<Probe> plan(int session, long turn) {
+        if (absence != null) {
+            return absence.plan();
+        }
+        if (values.newest() == null) {
+            return List.of(
+                    probes.of(Action.CREATE, Paths.parent(probes.znode)),
+                    probes.of(Action.CREATE),
+                    probes.of(Action.SET));
+        }
+        List<Action> actions = ROUNDS.get((int) (turn % ROUNDS.size()));
+        return actions.isEmpty() ? lock.plan(session) : actions.stream().map(probes::of).toList();
+    }
+
+    /** The answers are in the order of the requests. Findings go to the verdict. */
+    void judge(Round round, List<Answer> answers, long nowMicros) {
+        if (round.absence() != null) {
+            round.absence().judge(round.session(), answers, open, nowMicros);
+            return;
+        }
+        Answer write = null;
+        for (Answer answer : answers) {
+            if (answer.succeeded(Action.SET) && !values.isOfAnotherZnode(answer)) {
+                write = answer;
+            } else if (lacksTheZnode(answer) && round.floor() != null && absence == null) {
+                absence = new AbsenceCheck(probes, verdict, round.floor(), answer, nowMicros);
+            } else if (answer.code() == ErrorCode.NOAUTH) {
+                values.forget(round.session());
+            }
+        }
+        values.judge(round.session(), round.floor(), answers);
+        lock.judge(round.session(), answers, write != null);
+        if (write != null) {
+            isWornOut = write.version() > COUNTER_MAX;
+            ephemerals.onWrite(write, nowMicros);
+            if (answers.getLast().succeeded(Action.LIST)) {
+                ephemerals.judge(round.due(), write, answers.getLast());
+            }
+        }
+    }
+
+    /** A read may miss the znode on a server that lags. A write may not. */
+    private static boolean lacksTheZnode(Answer answer) {
+        return answer.action() == Action.SET
+                && (answer.code() == ErrorCode.OK || answer.code() == ErrorCode.NONODE);
+    }
+
+    /** The first answer that keeps the canary from its work, and that no check explains. */
+    static Optional<Answer> refusal(Round round, List<Answer> answers) {
+        boolean creates = round.floor() == null;
+        // A parent that exists may refuse the create with NOAUTH, too.
+        int skipped = creates && answers.get(1).code() != ErrorCode.NONODE ? 1 : 0;
+        ErrorCode expected = creates ? ErrorCode.NODEEXISTS : ErrorCode.NONODE;
+        return answers.stream()
+                .skip(skipped)
+                .takeWhile(answer -> !answer.isUnanswered())
+                .filter(answer -> answer.action() != Action.EXISTS)
+                .filter(answer -> answer.code() != ErrorCode.OK && answer.code() != expected)
+                .findFirst();
+    }
+
+    /** The client of a session has ended. {@code end} says whether a server has confirmed that. */
+    void onLeft(int session, Answer end, long timeoutMicros) {
+        if (lock.hasTicket(session)) {
+            ephemerals.onLeft(session, end, timeoutMicros);
+        }
+        lock.forget(session);
+        values.forget(session);
+    }
+
+    void onDisconnected() {
+        ephemerals.onDisconnected();
+    }
+
+    /** The run ends. */
+    void finish() {
+        if (absence != null) {
+            absence.conclude();
+        }
+    }
+
+    boolean hasTicket(int session) {
+        return lock.hasTicket(session);
+    }
+
+    /** Whether the version of the znode is about to overflow. */
+    boolean isWornOut() {
+        return isWornOut;
+    }
+
+    List<Write> lastWrites() {
+        return values.lastWrites();
+    }
+}

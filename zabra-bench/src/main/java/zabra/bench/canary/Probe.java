@@ -1,0 +1,30 @@
+package zabra.bench.canary;
+
+/**
+ * A request that the checker wants sent.
+ *
+ * @param serial counts all requests of a run
+ * @param data what a write stores; empty for other requests
+ */
+record Probe(Action action, long serial, String path, String data) {
+    enum Action {
+        CREATE("create"),
+        SET("setData"),
+        /** Always sets a watch. */
+        GET("getData"),
+        SYNC("sync"),
+        EXISTS("exists"),
+        LIST("getChildren"),
+        /** Creates a ticket for the lock: an ephemeral, sequential znode. */
+        TAKE("create"),
+        /** Deletes a ticket. */
+        RELEASE("delete"),
+        CLOSE("closeSession");
+
+        final String request;
+
+        Action(String request) {
+            this.request = request;
+        }
+    }
+}
