@@ -60,7 +60,7 @@ final class AbsenceCheck {
                 asked.add(session);
             }
             boolean hasWaited = ++rounds > open.size() && nowMicros - sinceMicros > PATIENCE_MICROS;
-            if (hasWaited || asked.containsAll(open)) {
+            if (ancestor != null && (hasWaited || asked.containsAll(open))) {
                 conclude();
             }
         }
@@ -69,6 +69,7 @@ final class AbsenceCheck {
     /** Decides with the answers that have come. */
     void conclude() {
         if (ancestor == null) {
+            verdict.disturbed(absent, probes.znode + " is gone. The next run will find out why.");
             return;
         }
         if (absent.code() == ErrorCode.NONODE && ancestor.code() == ErrorCode.OK) {

@@ -28,7 +28,7 @@ public final class Canary {
     private static final long SHOWN_PAUSE_MICROS = 1_000_000;
 
     /** The rest of the rate is for the peaks of rounds, and for opening and closing sessions. */
-    private static final double RATE_SHARE = 0.8;
+    private static final double RATE_SHARE = 0.75;
 
     /** If a server refuses the first write in this way, a longer run would not help. */
     private static final List<ErrorCode> LASTING =
@@ -159,7 +159,7 @@ public final class Canary {
         pauses++;
         if (micros >= SHOWN_PAUSE_MICROS) {
             timeline.mark(Timeline.PAUSED, clock.elapsedMicros() - micros, clock.elapsedMicros());
-            events.accept(new Event.Paused(clock.wallMillis() - micros / 1_000, micros / 1_000));
+            events.accept(new Event.Paused(clock.wallMillis(), micros / 1_000));
         }
         if (micros >= shortestTimeoutMicros / 3) {
             // The pause may have cost the connections or the sessions, and no server is to blame.
@@ -288,12 +288,7 @@ public final class Canary {
 
     private void giveTurns() {
         while (!ready.isEmpty() && nextRoundMicros <= clock.awakeMicros()) {
-            Seat seat = ready.remove();
-            seat.isBusy = seat.isConnected && !seat.isLeaving;
-            if (seat.isBusy) {
-                long micros = (long) (1e6 * send(seat) / rateOfRounds());
-                nextRoundMicros = clock.awakeMicros() + micros;
-            }
+            giveTurn();
         }
         if (!ready.isEmpty() && !isTurnDue && !isStopped) {
             isTurnDue = true;
@@ -306,10 +301,29 @@ public final class Canary {
         }
     }
 
-    /** A client also sends eight pings in each session timeout. */
-    private double rateOfRounds() {
+    private void giveTurn() {
+        Seat seat = ready.remove();
+        seat.isBusy = seat.isConnected && !seat.isLeaving;
+        if (seat.isBusy) {
+            nextRoundMicros = Math.max(nextRoundMicros, clock.awakeMicros()) + micros(send(seat));
+        }
+    }
+
+    /** A server lags most right after a write. So a sync may then take its turn one round early. */
+    private void hastenSync() {
+        Seat next = ready.peek();
+        if (next != null
+                && Checker.syncsAt(next.turn)
+                && nextRoundMicros - clock.awakeMicros() <= micros(Checker.REQUESTS_MAX)) {
+            giveTurn();
+        }
+    }
+
+    /** The time for so many requests. Each client also sends eight pings in a session timeout. */
+    private long micros(int requests) {
         double pings = 8e6 * seats.size() / shortestTimeoutMicros;
-        return Math.max(RATE_SHARE * plan.rate() - pings, plan.rate() / 4);
+        return (long)
+                (1e6 * requests / Math.max(RATE_SHARE * plan.rate() - pings, plan.rate() / 4));
     }
 
     /** Returns the number of requests. */
@@ -336,6 +350,7 @@ public final class Canary {
                                     if (planner == checker) {
                                         judge(round, answers);
                                     }
+                                    hastenSync();
                                     goOn(seat);
                                 }));
         return round.probes().size();
@@ -343,15 +358,17 @@ public final class Canary {
 
     private void measure(Seat seat, Checker.Round round, List<Answer> answers, long sentMicros) {
         tally.count(answers);
-        boolean isServed = false;
-        for (Answer answer : answers) {
-            hasWritten |= answer.succeeded(Action.SET);
-            // The checker finds out why a znode is gone. The servers work.
-            boolean isGone = answer.code() == ErrorCode.NONODE && round.floor() != null;
-            isServed |= answer.succeeded(Action.SET) || (answer.action() == Action.SET && isGone);
-        }
-        if (isServed && seat.place != null && !seat.isLeaving) {
-            outages.onWritten(seat.place, sentMicros, sentMicros - seat.readyMicros);
+        long writes = answers.stream().filter(answer -> answer.succeeded(Action.SET)).count();
+        hasWritten |= writes > 0;
+        // If the znode is gone, the servers work, and the checker finds the reason.
+        boolean isGone =
+                round.floor() != null
+                        && answers.stream()
+                                .anyMatch(answer ->
+                                        answer.action() == Action.SET
+                                                && answer.code() == ErrorCode.NONODE);
+        if ((writes > 0 || isGone) && seat.place != null && !seat.isLeaving) {
+            outages.onServed(seat.place, writes, sentMicros, sentMicros - seat.readyMicros);
         }
         Checker.refusal(round, answers).ifPresent(this::onRefusal);
     }

@@ -28,6 +28,9 @@ final class Checker {
                     List.of(Action.SET, Action.SET, Action.GET),
                     LOCK);
 
+    /** No round has more requests. */
+    static final int REQUESTS_MAX = 3;
+
     /** The turn at which a session works on the lock. */
     static final int LOCK_TURN = ROUNDS.indexOf(LOCK);
 
@@ -61,6 +64,10 @@ final class Checker {
         values = new ValueCheck(probes, verdict, remembered);
         lock = new LockCheck(probes, verdict, open);
         ephemerals = new EphemeralCheck(probes, verdict);
+    }
+
+    static boolean syncsAt(long turn) {
+        return ROUNDS.get((int) (turn % ROUNDS.size())).contains(Action.SYNC);
     }
 
     /** A session has only one round at a time. {@code turn} chooses among the kinds. */

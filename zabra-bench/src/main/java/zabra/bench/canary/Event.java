@@ -2,14 +2,16 @@ package zabra.bench.canary;
 
 import java.util.List;
 
-/** Something that the canary reports at once. Times are milliseconds since 1970. */
+/**
+ * Something that the canary reports at once. Its time, in milliseconds since 1970, is that of the
+ * report.
+ */
 public sealed interface Event {
     long time();
 
     /**
      * Writes work again at a place of the {@link Summary}.
      *
-     * @param time when the outage began
      * @param reason empty if the writes were only slow
      */
     record Outage(long time, String place, long durationMillis, String reason) implements Event {}

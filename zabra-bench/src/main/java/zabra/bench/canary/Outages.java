@@ -80,7 +80,11 @@ final class Outages {
 
         void announce(String connectProblems) {
             String why = connectProblems.isEmpty() ? reason : connectProblems;
-            events.accept(new Event.Waiting(clock.wallMillis(), name, why));
+            if (isOut()) {
+                events.accept(
+                        new Event.Waiting(
+                                clock.wallMillis(), name, why.isEmpty() ? "no reply" : why));
+            }
         }
 
         private long waited() {
@@ -101,8 +105,7 @@ final class Outages {
                 timeline.mark(name, from, from + micros);
             }
             if (micros >= minimumMicros || !reason.isEmpty()) {
-                long began = clock.wallMillis() - waited() / 1_000;
-                events.accept(new Event.Outage(began, name, micros / 1_000, reason));
+                events.accept(new Event.Outage(clock.wallMillis(), name, micros / 1_000, reason));
             }
             sinceMicros = NEVER;
             minimumMicros = OUTAGE_MICROS_MIN;
@@ -141,17 +144,20 @@ final class Outages {
     }
 
     /**
+     * The ensemble has executed a write of this place.
+     *
+     * @param writes 0 if the write has not found its znode
      * @param queuedMicros how long the session had waited for its turn before this write
      */
-    void onWritten(Place place, long sentMicros, long queuedMicros) {
+    void onServed(Place place, long writes, long sentMicros, long queuedMicros) {
         // Without its own limit on the rate, the canary would have noticed the end sooner.
         long idleMicros = place.sinceMicros < sentMicros ? queuedMicros : 0;
         if (place.isOut()) {
             noticeEnsemble();
         }
-        ensemble.writes++;
+        ensemble.writes += writes;
         ensemble.end(idleMicros);
-        place.writes++;
+        place.writes += writes;
         place.end(idleMicros);
         writtenMicros = clock.awakeMicros();
     }

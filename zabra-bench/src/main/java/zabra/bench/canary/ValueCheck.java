@@ -19,6 +19,9 @@ final class ValueCheck {
     private static final int VERSIONS_KEPT = 1_024;
     private static final int WRITES_KEPT = 8;
 
+    /** So many unanswered writes of the earlier run may still take effect. */
+    private static final int LATE_WRITES_MAX = 32;
+
     /** The data of a new znode, or of any run. */
     private static final Pattern OF_A_CANARY = Pattern.compile("(\\w+ \\d+)?");
 
@@ -33,6 +36,7 @@ final class ValueCheck {
     private final ArrayDeque<Answer> writes = new ArrayDeque<>();
 
     private int firstOwnVersion = Integer.MAX_VALUE;
+    private int lateWrites;
 
     ValueCheck(Probes probes, Verdict verdict, List<Write> remembered) {
         this.probes = probes;
@@ -114,6 +118,9 @@ final class ValueCheck {
                     same,
                     value);
         }
+        if (same == null && !isOwn(value) && value.version() > firstOwnVersion) {
+            lateWrites++;
+        }
         if (same == null || isWrite) {
             keep(byVersion, value.version(), value);
         }
@@ -160,9 +167,7 @@ final class ValueCheck {
                     watching,
                     read);
         }
-        if (!isOwn(read)
-                && (read.version() > firstOwnVersion
-                        || !OF_A_CANARY.matcher(read.data()).matches())) {
+        if (lateWrites > LATE_WRITES_MAX || !OF_A_CANARY.matcher(read.data()).matches()) {
             verdict.disturbed(
                     read,
                     "Somebody else has written to "

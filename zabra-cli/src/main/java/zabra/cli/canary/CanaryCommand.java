@@ -59,7 +59,7 @@ import zabra.tools.metrics.MetricsPort;
 public final class CanaryCommand extends Subcommand {
     private static final int FAILED = 1;
     private static final int BROKEN = 3;
-    private static final long STEP_MILLIS = 250;
+    private static final Duration STEP = Duration.ofMillis(100);
     private static final long CHART_MILLIS = 60_000;
     private static final long STOP_SECONDS = 20;
 
@@ -205,13 +205,11 @@ public final class CanaryCommand extends Subcommand {
         Optional<String> failure = Optional.empty();
         while (failure.isEmpty() && !isInterrupted) {
             Summary now = run.summary();
-            long leftMillis = endMillis - now.durationMillis();
-            if (leftMillis <= 0) {
+            boolean isStarting = now.durationMillis() - now.pausedMillis() < FIRST_WRITE_MILLIS;
+            if (now.durationMillis() >= endMillis && !(isStarting && awaitsFirstWrite(now))) {
                 break;
             }
-            if (isNew
-                    && now.ensemble().writes() == 0
-                    && now.durationMillis() - now.pausedMillis() > FIRST_WRITE_MILLIS) {
+            if (isNew && !isStarting && now.ensemble().writes() == 0) {
                 return Optional.of("no server has acknowledged a write. Check --server and --tls");
             }
             synchronized (this) {
@@ -221,9 +219,16 @@ public final class CanaryCommand extends Subcommand {
                 drawnMillis = now.durationMillis();
                 draw(run);
             }
-            failure = run.awaitFailure(Duration.ofMillis(Math.min(leftMillis, STEP_MILLIS)));
+            failure = run.awaitFailure(STEP);
         }
         return failure;
+    }
+
+    /** Even the shortest run gives each server time for a write. */
+    private static boolean awaitsFirstWrite(Summary run) {
+        return !run.isBroken()
+                && run.servers().stream()
+                        .anyMatch(each -> each.writes() == 0 && each.outages() == 0);
     }
 
     private synchronized void print(Event event) {

@@ -40,10 +40,10 @@ public final class CanaryText {
         String text =
                 switch (event) {
                     case Event.Outage(_, String place, long millis, String reason) ->
-                            "%s: no writes for %s%s"
+                            "%s: writes again after %s%s"
                                     .formatted(place, duration(millis), because(place, reason));
                     case Event.Waiting(_, String place, String reason) ->
-                            place + ": still no writes" + because(place, reason);
+                            place + ": no writes" + because(place, reason);
                     case Event.Expired(_, String place) -> place + ": the session has expired";
                     case Event.Paused(_, long millis) ->
                             "The canary was paused for %s, or its clock jumped. This is no outage."
@@ -58,7 +58,8 @@ public final class CanaryText {
     }
 
     private static String because(String place, String reason) {
-        return reason.isEmpty() ? "" : " (" + reason.replace(" " + place + ":", "") + ")";
+        String brief = reason.replace(" to " + place + ":", ":").replace(place + ": ", "");
+        return reason.isEmpty() ? "" : " (" + brief + ")";
     }
 
     private static String proof(Event.Broken broken) {
