@@ -92,6 +92,9 @@ final class SimulateCommand extends Subcommand {
                             + " counters.")
     private boolean recipes;
 
+    @Option(names = "--canary", description = "Let zabra canary be the only client and judge.")
+    private boolean canary;
+
     @Option(
             names = "--operator",
             description =
@@ -122,6 +125,10 @@ final class SimulateCommand extends Subcommand {
         }
         if (operator && (recipes || loseDisks || damageFiles)) {
             throw report.usage("--operator excludes --recipes, --lose-disks and --damage-files");
+        }
+        if (canary && (operator || recipes || loseDisks || damageFiles)) {
+            throw report.usage(
+                    "--canary excludes --operator, --recipes, --lose-disks and --damage-files");
         }
         PrintWriter out = report.text();
         // A trace is printed while its run lasts.
@@ -210,6 +217,7 @@ final class SimulateCommand extends Subcommand {
                         .withLostDisks(loseDisks)
                         .withRecipes(recipes)
                         .withOperator(operator)
+                        .withCanary(canary)
                         .withDamagedFiles(damageFiles);
         return trace ? options.withTrace(out::println) : options;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.simulator.application.Applications;
+import zabra.simulator.application.SimulatedCanary;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.SimulatedClient;
@@ -67,6 +68,9 @@ public final class Simulation {
     /** Null unless the options ask for one. */
     private final Operator operator;
 
+    /** Null unless the options ask for it. */
+    private SimulatedCanary canary;
+
     private long acknowledgedToOperator;
 
     /** Null for a single server, and without the fast failover. */
@@ -82,7 +86,7 @@ public final class Simulation {
         Dice shape = dice.named("shape");
         World world = new World(time, trace, dice, network(dice.named("network"), shape));
         MachineOptions drawn = options.tampering().options(MachineOptions.draw(shape));
-        MachineOptions wanted = options.runsRecipes() ? drawn.withEphemerals() : drawn;
+        MachineOptions wanted = options.usesLibrary() ? drawn.withEphemerals() : drawn;
         int servers = options.servers() == 0 ? shape.pick(SIZES) : options.servers();
         Membership membership = servers == 1 ? null : Ensembles.draw(servers, shape);
         if (membership != null) {
@@ -92,7 +96,7 @@ public final class Simulation {
                 membership != null
                         && shape.oneIn(4)
                         && !options.damagesFiles()
-                        && !options.hasOperator();
+                        && !(options.hasOperator() || options.runsCanary());
         int spare = changes ? shape.between(1, 3) : 0;
         List<Member> candidates = new ArrayList<>();
         List<String> names = new ArrayList<>();
@@ -102,7 +106,6 @@ public final class Simulation {
                 candidates.add(Ensembles.candidate(sid));
             }
         }
-        List<String> addresses = names.stream().map(name -> name + ":client").toList();
         // In some seeds, this server behaves like an older release.
         int older = dice.named("older").between(1, 8 * servers);
         boolean fast = servers > 1 && wanted.failoverMillis() > 0 && older > names.size();
@@ -123,10 +126,10 @@ public final class Simulation {
                         ? new Pauses(world, checks, machines, machineOptions)
                         : null;
         harmless = harmless(world, machineOptions, fast);
-        addClients(world, shape, addresses, candidates, machineOptions.tickMillis());
+        addClients(world, shape, names, candidates, machineOptions.tickMillis());
         applications = options.runsRecipes() ? applications(world, names, machineOptions) : null;
         operator = options.hasOperator() ? operator(world) : null;
-        if (operator == null) {
+        if (operator == null && canary == null) {
             WritesGoOn.watch(world, checks, machines);
         }
         List<String> clientNames = clientNames();
@@ -173,8 +176,11 @@ public final class Simulation {
 
     private Checks checks(Dice dice, Membership membership, List<String> names, boolean leases) {
         Checks made = new Checks(membership, names, leases, dice.named("reads").pick(LINEARIZABLE));
-        if (dice.named("login").oneIn(4) && !options.runsRecipes()) {
+        if (dice.named("login").oneIn(4) && !options.usesLibrary()) {
             made.requireLogin();
+        }
+        if (options.runsCanary()) {
+            made.judgeNothing();
         }
         return made;
     }
@@ -189,9 +195,14 @@ public final class Simulation {
     private void addClients(
             World world,
             Dice shape,
-            List<String> addresses,
+            List<String> servers,
             List<Member> candidates,
             int tickMillis) {
+        if (options.runsCanary()) {
+            canary = new SimulatedCanary(world, servers, tickMillis, checks.counts());
+            return;
+        }
+        List<String> addresses = servers.stream().map(name -> name + ":client").toList();
         int count = options.runsRecipes() ? 1 : shape.between(1, 6);
         for (int i = 1; i <= count; i++) {
             int ticks = shape.oneIn(3) ? (pauses == null ? 2 : 20) : shape.between(2, 20);
@@ -212,6 +223,9 @@ public final class Simulation {
         List<String> names =
                 new ArrayList<>(applications == null ? List.of() : applications.hosts());
         clients.forEach(client -> names.add(client.name()));
+        if (canary != null) {
+            names.add(SimulatedCanary.HOST);
+        }
         return names;
     }
 
@@ -247,6 +261,7 @@ public final class Simulation {
                 checks.history().size(),
                 clients.stream().mapToLong(SimulatedClient::answered).sum()
                         + acknowledgedToOperator
+                        + (canary == null ? 0 : canary.answered())
                         + (applications == null ? 0 : applications.completed()),
                 machines.stream().mapToLong(Machine::starts).sum(),
                 new Outcome.Coverage(checks.branches().keySet(), checks.counts()),
@@ -267,6 +282,13 @@ public final class Simulation {
         }
         if (applications != null) {
             applications.start();
+        }
+        if (canary != null) {
+            canary.start();
+            runUntil(options.faultyMillis());
+            nemesis.stop();
+            canary.finish(this::runFor);
+            return;
         }
         if (options.losesDisks() && machines.size() > 1) {
             diskLoss.run(nemesis, options.faultyMillis(), this::runFor);

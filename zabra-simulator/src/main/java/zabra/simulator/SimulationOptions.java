@@ -14,6 +14,7 @@ import zabra.simulator.machine.Tampering;
  *     then never change
  * @param runsRecipes whether applications run the client library and its recipes
  * @param hasOperator whether an operator restores, rescues and goes back instead
+ * @param runsCanary whether the canary is the only client, and the only judge
  * @param tampering stands between the servers and their world
  * @param trace gets every line of the trace; null for nobody
  */
@@ -25,6 +26,7 @@ public record SimulationOptions(
         boolean damagesFiles,
         boolean runsRecipes,
         boolean hasOperator,
+        boolean runsCanary,
         Tampering tampering,
         Consumer<String> trace) {
     public static final long FAULTY_MILLIS_DEFAULT = 30_000;
@@ -32,7 +34,16 @@ public record SimulationOptions(
     /** Of a seed, with the defaults of all else. */
     public static SimulationOptions of(long seed) {
         return new SimulationOptions(
-                seed, 0, FAULTY_MILLIS_DEFAULT, false, false, false, false, Tampering.NONE, null);
+                seed,
+                0,
+                FAULTY_MILLIS_DEFAULT,
+                false,
+                false,
+                false,
+                false,
+                false,
+                Tampering.NONE,
+                null);
     }
 
     public SimulationOptions withServers(int count) {
@@ -44,6 +55,7 @@ public record SimulationOptions(
                 damagesFiles,
                 runsRecipes,
                 hasOperator,
+                runsCanary,
                 tampering,
                 trace);
     }
@@ -57,6 +69,7 @@ public record SimulationOptions(
                 damagesFiles,
                 runsRecipes,
                 hasOperator,
+                runsCanary,
                 tampering,
                 trace);
     }
@@ -70,6 +83,7 @@ public record SimulationOptions(
                 damagesFiles,
                 runsRecipes,
                 hasOperator,
+                runsCanary,
                 tampering,
                 trace);
     }
@@ -83,6 +97,7 @@ public record SimulationOptions(
                 damages,
                 runsRecipes,
                 hasOperator,
+                runsCanary,
                 tampering,
                 trace);
     }
@@ -96,6 +111,7 @@ public record SimulationOptions(
                 damagesFiles,
                 runs,
                 hasOperator,
+                runsCanary,
                 tampering,
                 trace);
     }
@@ -109,6 +125,21 @@ public record SimulationOptions(
                 damagesFiles,
                 runsRecipes,
                 has,
+                runsCanary,
+                tampering,
+                trace);
+    }
+
+    public SimulationOptions withCanary(boolean runs) {
+        return new SimulationOptions(
+                seed,
+                servers,
+                faultyMillis,
+                losesDisks,
+                damagesFiles,
+                runsRecipes,
+                hasOperator,
+                runs,
                 tampering,
                 trace);
     }
@@ -122,6 +153,7 @@ public record SimulationOptions(
                 damagesFiles,
                 runsRecipes,
                 hasOperator,
+                runsCanary,
                 planted,
                 trace);
     }
@@ -135,8 +167,14 @@ public record SimulationOptions(
                 damagesFiles,
                 runsRecipes,
                 hasOperator,
+                runsCanary,
                 tampering,
                 sink);
+    }
+
+    /** Whether the clients use the client library, which needs ephemerals and has no login. */
+    boolean usesLibrary() {
+        return runsRecipes || runsCanary;
     }
 
     /** The command that does this again. */
@@ -146,6 +184,7 @@ public record SimulationOptions(
                 + (losesDisks ? " --lose-disks" : "")
                 + (runsRecipes ? " --recipes" : "")
                 + (hasOperator ? " --operator" : "")
+                + (runsCanary ? " --canary" : "")
                 + (damagesFiles ? " --damage-files" : "")
                 + (servers == 0 ? "" : " --servers " + servers)
                 + (faultyMillis == FAULTY_MILLIS_DEFAULT ? "" : " --millis " + faultyMillis);

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import zabra.bench.canary.Guarantee;
 import zabra.simulator.machine.Tampering;
 
 /** Looks for a planted bug in so many seeds from {@code first} on, if they are {@code relevant}. */
@@ -28,11 +30,24 @@ record BugSearch(
      * Fails unless a seed breaks one of these rules. A seed that breaks another rule does not
      * count, and does not end the search: which one comes first changes with every new fault.
      */
-    void by(String... rules) {
+    BugSearch by(String... rules) {
+        search(false, rules);
+        return this;
+    }
+
+    /** The same, but the canary is the only judge. */
+    void byTheCanary(Guarantee... guarantees) {
+        search(true, Stream.of(guarantees).map(Guarantee::text).toArray(String[]::new));
+    }
+
+    private void search(boolean canary, String... rules) {
         Map<Long, String> others = new TreeMap<>();
         for (long seed = first; seed < first + seeds; seed++) {
             SimulationOptions options =
-                    SimulationOptions.of(seed).withServers(servers).withTampering(bug);
+                    SimulationOptions.of(seed)
+                            .withServers(servers)
+                            .withTampering(bug)
+                            .withCanary(canary);
             Simulation simulation = new Simulation(options);
             if (!relevant.test(simulation)) {
                 continue;

@@ -1,10 +1,16 @@
 package zabra.simulator;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import zabra.bench.canary.Guarantee;
 import zabra.peer.port.Transport;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.RequestHeader;
@@ -19,7 +25,8 @@ class PlantedClientBugsTest {
                                 xid(frame) == ReplyHeader.NOTIFICATION_XID
                                         ? List.of()
                                         : List.of(frame))
-                .by("a watch fires before the new state is seen");
+                .by("a watch fires before the new state is seen")
+                .byTheCanary(Guarantee.WATCH_FIRES);
     }
 
     @Test
@@ -53,7 +60,8 @@ class PlantedClientBugsTest {
                                 return out;
                             }
                         })
-                .by("replies are in the order of requests");
+                .by("replies are in the order of requests")
+                .byTheCanary(Guarantee.SESSION_ORDER);
     }
 
     /** A read that is answered from the state before the one that its reply names. */
@@ -83,7 +91,31 @@ class PlantedClientBugsTest {
                                 return List.of(frame);
                             }
                         })
-                .by("a read shows the state of its zxid");
+                .by("a read shows the state of its zxid")
+                .byTheCanary(Guarantee.SAME_DATA);
+    }
+
+    /** Lists of children hide the tickets of other connections, so each session gets the lock. */
+    @Test
+    void aLockWithTwoHoldersIsFound() {
+        Pattern ticket = Pattern.compile("canary\\d+-\\d+-\\d+-\\d{10}");
+        found(
+                        () -> {
+                            Set<String> own = new TreeSet<>();
+                            return frame -> {
+                                String text =
+                                        new String(frame.array(), StandardCharsets.ISO_8859_1);
+                                for (MatchResult name : ticket.matcher(text).results().toList()) {
+                                    if (text.charAt(name.start() - 1) == '/') {
+                                        own.add(name.group());
+                                    } else if (!own.contains(name.group())) {
+                                        frame.put(name.start(), (byte) 'x');
+                                    }
+                                }
+                                return List.of(frame);
+                            };
+                        })
+                .byTheCanary(Guarantee.ONE_HOLDER);
     }
 
     private static int xid(ByteBuffer frame) {

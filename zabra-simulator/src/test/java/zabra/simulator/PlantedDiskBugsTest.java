@@ -3,6 +3,7 @@ package zabra.simulator;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import zabra.bench.canary.Guarantee;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
@@ -16,12 +17,14 @@ class PlantedDiskBugsTest {
 
     @Test
     void acknowledgingBeforeTheSyncIsFound() {
-        found(new EarlyAcknowledgement(), 10).by(LOST);
+        found(new EarlyAcknowledgement(), 10).by(LOST).byTheCanary(Guarantee.WRITE_KEPT);
     }
 
     @Test
     void aSyncOfTheLogThatDoesNothingIsFound() {
-        found(lying(name -> name.startsWith("log.")), 10).by(LOST, STARTS);
+        found(lying(name -> name.startsWith("log.")), 10)
+                .by(LOST, STARTS)
+                .byTheCanary(Guarantee.WRITE_KEPT);
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import zabra.bench.canary.Guarantee;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.Journal;
 import zabra.protocol.OpCode;
@@ -36,7 +37,9 @@ class PlantedEnsembleBugsTest {
 
     @Test
     void aLeaderThatCommitsWithoutAQuorumIsFound() {
-        found(TamperedLinks.committingEarly(_ -> true), 10).by("history stays");
+        found(TamperedLinks.committingEarly(_ -> true), 10)
+                .by("history stays")
+                .byTheCanary(Guarantee.WRITE_KEPT);
     }
 
     @Test
@@ -90,7 +93,9 @@ class PlantedEnsembleBugsTest {
                         link.hear(messages);
                     }
                 };
-        found(repeating, 10).by("a request is one transaction at most");
+        found(repeating, 10)
+                .by("a request is one transaction at most")
+                .byTheCanary(Guarantee.WRITE_ONCE);
     }
 
     @Test
@@ -164,6 +169,23 @@ class PlantedEnsembleBugsTest {
                 .hasMessageContaining("sync brings a server up to date");
     }
 
+    @Test
+    void theCanaryFindsASyncThatAsksNobody() {
+        Tampering hasty =
+                new TamperedLinks() {
+                    @Override
+                    void sending(Tampered link, QuorumMessage message) {
+                        if (message instanceof QuorumMessage.Request request
+                                && request.opCode() == OpCode.SYNC.code()) {
+                            link.hear(List.of(new QuorumMessage.Sync()));
+                        } else {
+                            link.pass(message);
+                        }
+                    }
+                };
+        found(hasty, 10).byTheCanary(Guarantee.SYNC_CURRENT);
+    }
+
     /** A follower that passes a write on twice, as if it took it for one that never left. */
     @Test
     void aWriteThatIsDoneTwiceIsFound() {
@@ -182,7 +204,9 @@ class PlantedEnsembleBugsTest {
                         }
                     }
                 };
-        found(forgetful, 3).by("a request is one transaction at most");
+        found(forgetful, 3)
+                .by("a request is one transaction at most")
+                .byTheCanary(Guarantee.WRITE_ONCE);
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import zabra.bench.canary.Guarantee;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
@@ -35,7 +36,9 @@ class PlantedStateBugsTest {
                         }
                     }
                 };
-        new BugSearch(keeping, 1, 10).by("ephemerals end with their session");
+        new BugSearch(keeping, 1, 10)
+                .by("ephemerals end with their session")
+                .byTheCanary(Guarantee.EPHEMERAL_ENDS);
     }
 
     private static void createAgain(DataTree tree, long session, String path) {

@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.bench.canary.Guarantee;
 import zabra.peer.ensemble.RareBranch;
 import zabra.simulator.check.RuleCounts;
 import zabra.simulator.machine.MachineOptions;
@@ -55,6 +57,21 @@ class SimulationTest {
     @Test
     void recipesHoldTheirPromises() {
         hold(1, 50, options -> options.withRecipes(true).withFaultyMillis(10_000));
+    }
+
+    @Tag("slow")
+    @Test
+    void theCanaryAccusesNoCorrectServers() {
+        hold(1, 12, options -> options.withCanary(true).withFaultyMillis(15_000));
+        assertThat(counts.byRule())
+                .containsKeys(
+                        Stream.of(Guarantee.values()).map(Guarantee::text).toArray(String[]::new));
+    }
+
+    @Tag("soak")
+    @Test
+    void theCanaryAccusesNoCorrectServersInManySeeds() {
+        hold(1, 500, options -> options.withCanary(true));
     }
 
     @Tag("slow")

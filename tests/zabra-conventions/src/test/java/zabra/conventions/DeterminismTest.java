@@ -50,6 +50,16 @@ final class DeterminismTest {
     }
 
     @Test
+    void theCanaryIsDeterministic() {
+        List<JavaClass> replayed =
+                in(Set.of("bench"))
+                        .filter(type -> type.getPackageName().endsWith(".canary"))
+                        .toList();
+        assertThat(replayed).isNotEmpty();
+        assertThat(replayed.stream().flatMap(type -> Bans.violations(type, Bans.WORLD))).isEmpty();
+    }
+
+    @Test
     void eachKindIsFound() {
         JavaClass planted =
                 new ClassFileImporter()

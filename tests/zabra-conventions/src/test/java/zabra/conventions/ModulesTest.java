@@ -113,6 +113,7 @@ final class ModulesTest {
                     Map.entry(
                             "simulator",
                             List.of(
+                                    "zabra.bench.canary",
                                     "zabra.client",
                                     "zabra.recovery",
                                     "zabra.protocol",

@@ -36,6 +36,7 @@ public final class Checks {
     private final Map<RareBranch, Long> branches = new EnumMap<>(RareBranch.class);
     private final List<String> linearizable;
     private boolean oneHistory = true;
+    private boolean judgesDisks = true;
     private long operations;
 
     /**
@@ -154,6 +155,13 @@ public final class Checks {
         servers.forEach(server -> ledgers.put(server, new Ledger(server)));
     }
 
+    /** Ends all rules, so that only a client can find a planted bug. */
+    public void judgeNothing() {
+        oneHistory = false;
+        judgesDisks = false;
+        all.clear();
+    }
+
     /** The server gets an empty disk, and does not vote until it has data. All rules go on. */
     public void diskReplaced(String server) {
         Ledger empty = new Ledger(server);
@@ -202,8 +210,28 @@ public final class Checks {
             String server, long base, NavigableMap<Long, byte[]> log, long accepted, long current) {
         all.forEach(check -> check.started(server));
         Ledger ledger = ledger(server);
-        counts.checked(SYNCED);
         long last = log.isEmpty() ? base : log.lastKey();
+        if (judgesDisks) {
+            expectSynced(server, base, log, last);
+        }
+        if (accepted >= 0) {
+            all.forEach(check -> check.epochs(ledger, accepted, current));
+        }
+        NavigableMap<Long, byte[]> before = upTo(base);
+        ledger.log.clear();
+        ledger.log.putAll(before);
+        ledger.log.putAll(log);
+        ledger.shown = base;
+        ledger.damaged = false;
+        ledger.durable = last;
+        ledger.acceptedEpoch = accepted;
+        ledger.currentEpoch = current;
+        all.forEach(check -> check.changed(ledger));
+    }
+
+    private void expectSynced(String server, long base, NavigableMap<Long, byte[]> log, long last) {
+        Ledger ledger = ledger(server);
+        counts.checked(SYNCED);
         for (long zxid : ledger.log.headMap(ledger.durable, true).keySet()) {
             if (zxid > base && !log.containsKey(zxid)) {
                 throw new Violation(
@@ -222,19 +250,6 @@ public final class Checks {
                                     Zxid.toString(ledger.durable),
                                     Zxid.toString(history.last())));
         }
-        if (accepted >= 0) {
-            all.forEach(check -> check.epochs(ledger, accepted, current));
-        }
-        NavigableMap<Long, byte[]> before = upTo(base);
-        ledger.log.clear();
-        ledger.log.putAll(before);
-        ledger.log.putAll(log);
-        ledger.shown = base;
-        ledger.damaged = false;
-        ledger.durable = last;
-        ledger.acceptedEpoch = accepted;
-        ledger.currentEpoch = current;
-        all.forEach(check -> check.changed(ledger));
     }
 
     /** A server has started without its damaged data. It must still know its epochs. */
