@@ -2,17 +2,17 @@ package zabra.interop.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
@@ -21,11 +21,14 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.bench.canary.Event;
 import zabra.interop.server.Await;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
-import zabra.interop.wire.RawClient;
-import zabra.interop.wire.Request;
+import zabra.tools.canary.CanaryRun;
+import zabra.tools.canary.CanaryText;
+import zabra.tools.canary.StateFile;
+import zabra.tools.connect.Connector;
 
 /**
  * An ensemble of three grows to five and shrinks to three again, and each time other servers are
@@ -39,7 +42,7 @@ class MemberReplacementTest {
     private static final int SERVERS = 5;
     private static final int SIZE = 3;
     private static final Pattern LINE = Pattern.compile("server\\.(\\d+)=\\S+");
-    private static final String PROBE = "/probe";
+    private static final int CANARY_RATE = 500;
 
     @TempDir Path directory;
 
@@ -63,23 +66,13 @@ class MemberReplacementTest {
     @Test
     void allServersAreReplacedAgainAndAgain() throws Exception {
         ensemble = Ensemble.startChanging(directory, kinds(), SIZE, Ensemble.quick().unsynced());
-        try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
+        try (CanaryRun canary = startCanary()) {
             admin = new ZooKeeperAdmin(ensemble.connectString(), SESSION_MILLIS, _ -> {});
             admin.addAuthInfo("digest", ServerOptions.SUPER_AUTH.getBytes(StandardCharsets.UTF_8));
-            try (RawClient client = RawClient.connect(ensemble.leader().port(), SESSION_MILLIS)) {
-                client.succeed(Request.create(PROBE, null, 0));
-            }
             Load load = new Load(ensemble, Pace.BUSY);
-            Probe probe = new Probe(PROBE, ensemble.ports(), 0);
-            Future<Void> probing = threads.submit(probe);
             int rounds = Integer.getInteger("interop.rounds", 1);
             for (int round = 1; round <= rounds; round++) {
-                try {
-                    round();
-                } catch (Exception | AssertionError e) {
-                    probe.stop();
-                    throw e;
-                }
+                round();
                 System.out.println(
                         "round "
                                 + round
@@ -90,7 +83,7 @@ class MemberReplacementTest {
                                 + "; "
                                 + kills
                                 + " kills; longest time without a write "
-                                + longestGapMillis(probe.acknowledged())
+                                + canary.summary().application().longestOutageMillis()
                                 + " ms");
             }
             // All are asked for what was written.
@@ -100,13 +93,26 @@ class MemberReplacementTest {
                 }
             }
             ensemble.awaitAll();
-            probe.stop();
-            probing.get();
+            assertThat(canary.summary().application().writes()).isPositive();
+            assertThat(canary.summary().isBroken()).isFalse();
             admin.close();
             System.out.println(load.check());
         } finally {
             ensemble.close();
         }
+    }
+
+    private CanaryRun startCanary() throws IOException {
+        List<String> servers = ensemble.ports().stream().map(port -> "127.0.0.1:" + port).toList();
+        return CanaryRun.start(
+                new Connector(Socket::new, false, Optional.empty()),
+                StateFile.openIn(directory, "/canary", servers),
+                CANARY_RATE,
+                event -> {
+                    if (event instanceof Event.Broken) {
+                        System.out.println(CanaryText.of(event));
+                    }
+                });
     }
 
     /** Two servers join, and two others leave; the leader is one of them. */
@@ -204,13 +210,5 @@ class MemberReplacementTest {
                     }
                     return false;
                 });
-    }
-
-    private static long longestGapMillis(List<Long> times) {
-        long longest = 0;
-        for (int i = 1; i < times.size(); i++) {
-            longest = Math.max(longest, times.get(i) - times.get(i - 1));
-        }
-        return longest / 1_000_000;
     }
 }
