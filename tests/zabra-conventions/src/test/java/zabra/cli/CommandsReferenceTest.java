@@ -89,6 +89,7 @@ final class CommandsReferenceTest {
     private static Stream<CommandSpec> below(CommandLine parent) {
         return parent.getSubcommands().values().stream()
                 .distinct()
+                .filter(command -> !command.getCommandSpec().usageMessage().hidden())
                 .flatMap(command ->
                         Stream.concat(Stream.of(command.getCommandSpec()), below(command)));
     }

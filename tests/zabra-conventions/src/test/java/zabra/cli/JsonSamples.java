@@ -53,7 +53,6 @@ final class JsonSamples {
             diff: /app --from ~/store --since 0x100000001
             log: ~/1.cfg --path /app --kind set
             snapshot: ~/data1/version-2/snapshot.0
-            canary: -s SERVER --state ~/canary.json --duration 2s
             bench: write -s SERVER --quiet --connections=1 --znodes=1 --operations=20 --warmup=0
             """;
 
@@ -104,6 +103,8 @@ final class JsonSamples {
             Map.of(
                     "dev",
                     "`servers` `console` `directory`",
+                    "canary",
+                    "`event` names the kind of each line, and the last line is the `summary`",
                     "stop",
                     "`pid` `waited`",
                     "shell",
@@ -115,9 +116,7 @@ final class JsonSamples {
                     "simulate replay",
                     "`schedule` `rule` `text`",
                     "aot",
-                    "`cache` `bytes`",
-                    "idle",
-                    "none");
+                    "`cache` `bytes`");
 
     /** The objects that each sample has printed, by the text before its colon. */
     private final Map<String, List<Map<?, ?>>> printed = new LinkedHashMap<>();
