@@ -9,7 +9,6 @@ import zabra.bench.load.LatencySummary;
  *
  * @param time of its start, in milliseconds since 1970
  * @param pausedMillis the part of the duration in which the canary did not run
- * @param unanswered requests with an unknown outcome
  * @param ensemble the times without writes at all servers
  * @param application a session that knows all servers, and moves as an application's does
  * @param servers the sessions that each stay at one server
@@ -19,16 +18,16 @@ public record Summary(
         long time,
         long durationMillis,
         long pausedMillis,
-        long requests,
-        long unanswered,
+        Requests requests,
         long notices,
         List<Checked> guarantees,
         Place ensemble,
         Place application,
         List<Place> servers,
-        Latency writeLatency,
-        Latency readLatency,
         List<Write> lastWrites) {
+
+    /** The outcome of an unanswered request is unknown. */
+    public record Requests(long sent, long unanswered, Latency writes, Latency reads) {}
 
     /** How often a guarantee was checked, and how often it was broken. */
     public record Checked(Guarantee guarantee, long checks, long broken) {}

@@ -81,8 +81,7 @@ final class Tally {
                 startMillis,
                 clock.elapsedMicros() / 1_000,
                 clock.pausedMicros() / 1_000,
-                requests,
-                unanswered,
+                new Summary.Requests(requests, unanswered, latency(writes), latency(reads)),
                 notices,
                 Stream.of(Guarantee.values())
                         .map(each ->
@@ -92,8 +91,6 @@ final class Tally {
                 outages.ensemble.summary(),
                 outages.application.summary(),
                 outages.servers.stream().map(Outages.Place::summary).toList(),
-                latency(writes),
-                latency(reads),
                 lastWrites);
     }
 

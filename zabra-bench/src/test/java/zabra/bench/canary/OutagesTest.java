@@ -114,11 +114,11 @@ final class OutagesTest implements Host {
 
     @Override
     public void schedule(long delayMicros, Runnable task) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("measuring needs only the clocks");
     }
 
     @Override
     public ZabraClient connect(String servers, SessionListener listener) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("measuring needs only the clocks");
     }
 }

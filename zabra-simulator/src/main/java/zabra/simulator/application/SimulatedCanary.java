@@ -151,7 +151,7 @@ public final class SimulatedCanary {
         List<Write> kill() {
             threads.forEach(Incarnation::end);
             Summary summary = canary.summary();
-            answered += summary.requests() - summary.unanswered();
+            answered += summary.requests().sent() - summary.requests().unanswered();
             for (Summary.Checked each : summary.guarantees()) {
                 for (long i = 0; i < each.checks(); i++) {
                     counts.checked(each.guarantee().text());

@@ -28,12 +28,12 @@ public final class CanaryJson {
                 .put("broken", run.isBroken())
                 .put("uncheckedServers", run.uncheckedServers())
                 .put("notices", run.notices())
-                .put("requests", run.requests())
-                .put("unanswered", run.unanswered())
+                .put("requests", run.requests().sent())
+                .put("unanswered", run.requests().unanswered())
                 .put("guarantees", run.guarantees().stream().map(JsonRecords::write).toList())
                 .put("places", run.places().stream().map(JsonRecords::write).toList())
-                .put("writeLatencyMicros", BenchReport.json(run.writeLatency().summary()))
-                .put("readLatencyMicros", BenchReport.json(run.readLatency().summary()))
+                .put("writeLatencyMicros", BenchReport.json(run.requests().writes().summary()))
+                .put("readLatencyMicros", BenchReport.json(run.requests().reads().summary()))
                 .put("lastWrites", run.lastWrites().stream().map(JsonRecords::write).toList());
     }
 }

@@ -29,12 +29,15 @@ public final class CanaryMetrics {
         byPlace("outage_seconds_total", "Time without writes.", each -> each.outageMillis() / 1e3);
         byPlace("disconnections_total", "Lost connections.", Place::disconnections);
         byPlace("expired_sessions_total", "Expired sessions.", Place::expiredSessions);
-        single("requests_total", "Requests.", run.requests());
-        single("unanswered_total", "Requests with an unknown outcome.", run.unanswered());
+        single("requests_total", "Requests.", run.requests().sent());
+        single(
+                "unanswered_total",
+                "Requests with an unknown outcome.",
+                run.requests().unanswered());
         single("notices_total", "Refused requests, and changes by others.", run.notices());
         single("paused_seconds_total", "Pauses of the canary.", run.pausedMillis() / 1e3);
-        histogram("write_seconds", "Latency of writes.", run.writeLatency());
-        histogram("read_seconds", "Latency of reads.", run.readLatency());
+        histogram("write_seconds", "Latency of writes.", run.requests().writes());
+        histogram("read_seconds", "Latency of reads.", run.requests().reads());
         return out.toString();
     }
 

@@ -96,7 +96,7 @@ public final class CanaryText {
         return "%s  %s requests  %s/%s servers take writes  outages %s  %s"
                 .formatted(
                         AccessText.duration(run.durationMillis()),
-                        count(run.requests()),
+                        count(run.requests().sent()),
                         run.servers().stream().filter(Summary.Place::takesWrites).count(),
                         run.servers().size(),
                         run.ensemble().outages(),
@@ -108,17 +108,17 @@ public final class CanaryText {
         lines.add(
                 "%s requests in %s, %s without a reply.%s"
                         .formatted(
-                                count(run.requests()),
+                                count(run.requests().sent()),
                                 duration(run.durationMillis()),
-                                count(run.unanswered()),
+                                count(run.requests().unanswered()),
                                 run.pausedMillis() < 1_000
                                         ? ""
                                         : " The canary was paused for "
                                                 + duration(run.pausedMillis())
                                                 + "."));
         lines.addAll(List.of("", guarantees(run), "", places(run), ""));
-        lines.add(BenchReport.latency("writes", run.writeLatency().summary()));
-        lines.add(BenchReport.latency("reads", run.readLatency().summary()));
+        lines.add(BenchReport.latency("writes", run.requests().writes().summary()));
+        lines.add(BenchReport.latency("reads", run.requests().reads().summary()));
         lines.addAll(List.of("", verdict(run)));
         return String.join("\n", lines);
     }
