@@ -82,9 +82,10 @@ def busy_seconds():
     return (user + nice + system + steal) / TICKS
 
 
-def process_seconds(pid):
+def process_seconds(pid, children=False):
+    """children: also the programs that a launcher script has run."""
     fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
-    return (int(fields[11]) + int(fields[12])) / TICKS
+    return sum(map(int, fields[11 : 15 if children else 13])) / TICKS
 
 
 def resident_bytes(pid):

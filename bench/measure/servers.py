@@ -198,7 +198,7 @@ class Lab:
         directory = Path(tempfile.mkdtemp(prefix="zabra-compare-", dir=self.options.directory))
         port = port or free_ports(1)[0]
         heap = heap or self.options.heap
-        env = dict(os.environ, ZABRA_NO_BUILD="1", ZK_SERVER_HEAP=str(heap))
+        env = dict(os.environ, ZABRA_NO_BUILD="1", ZABRA_NO_AOT="1", ZK_SERVER_HEAP=str(heap))
         flags = list(jvm)
         if name == "limit":
             command = [HOME / "bin" / "zabra", "bench", "limit", "--port", str(port)]

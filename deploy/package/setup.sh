@@ -13,7 +13,7 @@ make_user() {
 
 # make_directories: those that are missing. What is there keeps its owner.
 make_directories() {
-    for directory in /var/lib/zookeeper /var/log/zookeeper; do
+    for directory in /var/lib/zookeeper /var/log/zookeeper /var/cache/zabra; do
         [ -d "$directory" ] || install -d -o zookeeper -g zookeeper -m 0750 "$directory"
     done
     [ ! -d /run/systemd/system ] || systemd-tmpfiles --create zabra.conf || true
@@ -127,14 +127,14 @@ stop_server() {
 }
 
 # forget_training: what `zabra aot` made is of the jars that were there, and belongs to no package.
-forget_training() { rm -f /usr/lib/zabra/lib/zabra-*.aot /usr/lib/zabra/lib/zabra-*.aot.log; }
+forget_training() { rm -f /usr/lib/zabra/lib/zabra-*.aot* /usr/lib/zabra/lib/zabra-*.jsa* /var/cache/zabra/zabra-*; }
 
 # train: makes the AOT cache for the installed jars, unless ZABRA_NO_AOT is set. A server also starts without one.
 train() {
     forget_training
     [ -z "${ZABRA_NO_AOT:-}" ] || return 0
     echo "zabra: making the AOT cache, which takes about 20 seconds. ZABRA_NO_AOT=1 skips this"
-    # A cache for a heap of more than 32 GB would not fit a smaller one.
+    # This is the cache for usual flags. A server with other flags makes its own in /var/cache/zabra.
     said=$(cd / && env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin ZK_SERVER_HEAP=512 nice timeout -k 10 300 /usr/lib/zabra/bin/zabra aot 2>&1) || {
         echo "zabra: there is no AOT cache, so the server starts slower. Run \"zabra aot\" to try again:"
         echo "$said"

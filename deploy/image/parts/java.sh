@@ -18,7 +18,8 @@ unused_classes() {
 small_runtime() {
     local runtime=$1 modules=$2 excluded=$3 program
     shift 3
-    java_runtime "$jdk" "$modules" "$runtime" --compress zip-9 ${excluded:+"--exclude-resources=@$excluded"} \
+    # Our caches take the place of Java's own. Each other program would print that they do not fit.
+    java_runtime "$jdk" "$modules" "$runtime" --compress zip-9 '--add-options=-Xlog:aot*=off -Xlog:cds*=off' ${excluded:+"--exclude-resources=@$excluded"} \
         >"$work/jlink.log" 2>&1 ||
         die "jlink failed" "$(tail -3 "$work/jlink.log")"
     mkdir "$runtime/programs"
@@ -74,12 +75,10 @@ java_arguments() {
 -Dorg.xerial.snappy.lib.path=/app/native
 --enable-native-access=ALL-UNNAMED
 --sun-misc-unsafe-memory-access=allow
-# The AOT cache. The JVM ignores it if it is missing or does not fit. With -XX:AOTCache, a user's -Xshare would end the JVM.
--XX:SharedArchiveFile=/app/zabra.aot
+# The JVM chooses a cache in /jre/lib/server by its flags. With this property, a server says if none has fitted.
+-Dzabra.aot=/jre/lib/server
 # Without the verification, a damaged cache crashes the JVM at each start.
 -XX:+VerifySharedSpaces
--Xlog:aot*=off
--Xlog:cds*=off
 -cp
 ARGS
     # The AOT cache needs the order of its training, which bin/zabra has sorted. The wildcard finds jars that users add.
@@ -98,6 +97,7 @@ ARGS
 command_arguments() {
     cat >"$1" <<'ARGS'
 -Xmx64m
+-Xshare:off
 -XX:+UseSerialGC
 -XX:TieredStopAtLevel=1
 -XX:-UsePerfData
@@ -111,20 +111,29 @@ zabra.cli.Main
 ARGS
 }
 
-# aot_layer DIRECTORY: trains the image's own runtime and jars, and puts the cache into the directory.
+# aot_layer DIRECTORY: trains the image's own runtime and jars, and puts the caches into the directory.
 aot_layer() {
-    local home=$work/training cache
-    mkdir -p "$home/bin" "$1/app/lib"
+    local home=$work/training name flag flags=(-XX:+UseG1GC -XX:+UseZGC)
+    # Only the drop-in image can run agents.
+    [[ -z $drop_in ]] || flags+=(--add-modules=java.instrument)
+    mkdir -p "$home/bin" "$1/app/lib" "$1/jre/lib/server"
     cp bin/zabra "$home/bin/"
     cp -r "$others/app/lib" "$others/app/native" "$home/"
     cp "$app"/app/lib/*.jar "$home/lib/"
     # The name of the cache depends on the times of the jars, and a layer has none.
     touch --date=@0 "$home"/lib/*.jar
-    # A cache for a heap of more than 32 GB would not fit a smaller one.
-    env -i PATH="$PATH" TMPDIR="$work" ZABRA_JAVA_HOME="$java/jre" ZK_SERVER_HEAP=512 "$home/bin/zabra" aot >"$work/aot.log" 2>&1 ||
-        die "the training for the AOT cache failed:" "$(tail -5 "$work/aot.log")" "--no-aot builds an image without it."
-    cache=$(cd "$home/lib" && echo zabra-*.aot)
-    mv "$home/lib/$cache" "$1/app/lib/"
-    ln -s "lib/$cache" "$1/app/zabra.aot"
+    # A container has no room for a training. So the image has a cache for each kind of flags: see decision 0205.
+    for flag in "${flags[@]}"; do
+        env -i PATH="$PATH" TMPDIR="$work" ZABRA_JAVA_HOME="$java/jre" ZK_SERVER_HEAP=512 SERVER_JVMFLAGS="$flag" "$home/bin/zabra" aot >"$work/aot.log" 2>&1 ||
+            die "the training for the AOT cache failed:" "$(tail -5 "$work/aot.log")" "--no-aot builds an image without it."
+    done
+    name=$(basename "$home"/lib/zabra-*.aot .aot)
+    mv "$home/lib/$name"* "$1/app/lib/"
+    ln -s "lib/$name.aot" "$1/app/zabra.aot"
+    [[ -z $drop_in ]] || ln -s "lib/$name.jsa" "$1/app/zabra.jsa"
+    # The class archive for ZGC also fits a heap of more than 32 GB.
+    ln -s "${name}_-UseCompressedOops.jsa" "$1/app/lib/${name}_-UseCompressedOops.aot"
+    ln -s "/app/lib/$name.aot" "$1/jre/lib/server/classes.jsa"
+    ln -s "/app/lib/${name}_-UseCompressedOops.jsa" "$1/jre/lib/server/classes_nocoops.jsa"
     readable "$1"
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.cli.org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import zabra.server.data.OwnerProcess;
@@ -208,21 +210,64 @@ final class LauncherTest {
         assertThat(server()).contains(OURS).doesNotContain("-XX:FreqInlineSize=150");
     }
 
-    private String makeCache() throws Exception {
-        Outcome training = run("aot");
+    /** The real JVM answers the launcher's question about the layout of objects. */
+    private void askRealJvm() throws IOException {
+        environment.put("REAL_JAVA", ProcessHandle.current().info().command().orElseThrow());
+        script(
+                home.resolve("jre/bin/java"),
+                """
+                [ "$1" != -XX:+PrintCommandLineFlags ] || exec "$REAL_JAVA" "$@"
+                for each; do echo "$each"; done
+                """);
+    }
+
+    private static Path wanted(List<String> arguments) {
         String property = "-Dzabra.aot=";
-        String cache =
-                training.lines().stream()
-                        .filter(line -> line.startsWith(property))
-                        .findFirst()
-                        .orElseThrow()
-                        .substring(property.length());
-        Files.writeString(Path.of(cache), "");
-        return cache;
+        return arguments.stream()
+                .filter(line -> line.startsWith(property))
+                .map(line -> Path.of(line.substring(property.length())))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String makeCache() throws Exception {
+        return "-XX:SharedArchiveFile=" + Files.writeString(wanted(run("aot").lines()), "");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "-Xmx1g -Dcom.sun.management.jmxremote | .aot",
+                "-Xmx40g | _-UseCompressedOops.aot",
+                "-Xmx40g -Xmx1g | .aot",
+                "-Xmx1g -XX:+UseZGC | _-UseCompressedOops.jsa",
+                "-Xmx40g -XX:ObjectAlignmentInBytes=16 | _ObjectAlignmentInBytes=16.aot",
+                "-Xmx1g --add-opens java.base/java.nio=ALL-UNNAMED | .jsa",
+                "-Xmx1g -javaagent:other.jar | .jsa",
+                "-Xmx40g -agentlib:jdwp | _-UseCompressedOops.jsa"
+            })
+    void theFlagsChooseTheCacheWhereverTheyStand(String flags, String ending) throws Exception {
+        askRealJvm();
+        Path file = Files.writeString(home.resolveSibling("flags"), "# -Xshare:off\n" + flags);
+        for (String each : List.of(flags, "@" + file, "-XX:VMOptionsFile=" + file)) {
+            environment.put("SERVER_JVMFLAGS", each);
+            Path cache = wanted(server());
+            assertThat(cache.getFileName().toString().replaceFirst("zabra-\\d+-\\d+", ""))
+                    .as(each)
+                    .isEqualTo(ending);
+            assertThat(wanted(run("aot").lines())).isEqualTo(cache);
+        }
     }
 
     @Test
-    void jmxAndItsExporterKeepTheAotCache() throws Exception {
+    void theTrainingRunsNoAgent() throws Exception {
+        environment.put("JVMFLAGS", "-javaagent:a.jar");
+        assertThat(run("aot").lines()).doesNotContain("-javaagent:a.jar");
+    }
+
+    @Test
+    void agentsThatChangeNoClassKeepTheAotCache() throws Exception {
         String modules = "--add-modules=java.instrument,jdk.management.agent";
         makeCache();
         assertThat(server()).as("a Java without these modules").doesNotContain(modules);
@@ -230,67 +275,57 @@ final class LauncherTest {
         Files.writeString(
                 home.resolve("jre/release"),
                 "JAVA_VERSION=\"25.0.4\"\nMODULES=\"java.instrument jdk.management.agent\"\n");
-        String cache = "-XX:AOTCache=" + makeCache();
+        String cache = makeCache();
         assertThat(run("aot").lines()).contains("-Dzabra.aot.flag=" + modules);
-        Path agent =
-                Files.writeString(
-                        home.resolveSibling("agent.jar"), "io/prometheus/jmx/JavaAgent.class");
-        environment.put(
-                "SERVER_JVMFLAGS",
-                "-Dcom.sun.management.jmxremote -javaagent:" + agent + "=7071:a.yaml");
-        assertThat(server()).contains(cache, modules);
+        Path agent = home.resolveSibling("agent.jar");
+        environment.put("SERVER_JVMFLAGS", "-javaagent:" + agent + "=7071:a.yaml");
+        for (String entry :
+                List.of(
+                        "io/prometheus/jmx/JavaAgent.class",
+                        "org/jolokia/jvmagent/JvmAgent.class")) {
+            Files.writeString(agent, entry);
+            assertThat(server()).contains(cache, modules);
+        }
 
         Files.writeString(agent, "another/Agent.class");
-        assertThat(server()).doesNotContain(cache, modules);
-        Path file = Files.writeString(home.resolveSibling("flags"), "-javaagent:" + agent);
-        for (String flag : List.of("@" + file, "-XX:VMOptionsFile=" + file, "'-javaagent:a.jar'")) {
-            environment.put("JDK_JAVA_OPTIONS", flag);
-            environment.remove("SERVER_JVMFLAGS");
-            assertThat(server()).as(flag).doesNotContain(cache, modules);
-        }
+        assertThat(server()).doesNotContain(cache);
+        environment.remove("SERVER_JVMFLAGS");
+        environment.put("JDK_JAVA_OPTIONS", "'-javaagent:a.jar'");
+        assertThat(server()).doesNotContain(cache);
     }
 
     @Test
     void anAotCacheIsUsedUnlessAnotherArchiveIsChosen() throws Exception {
+        assertThat(server()).contains("-Dzabra.aot.missing=true");
         String cache = makeCache();
-        assertThat(server()).contains("-XX:AOTCache=" + cache, "-XX:+VerifySharedSpaces");
+        assertThat(server())
+                .contains(cache, "-XX:+VerifySharedSpaces")
+                .doesNotContain("-Dzabra.aot.missing=true");
         environment.put("JAVA_TOOL_OPTIONS", "-Xshare:off");
-        assertThat(server()).doesNotContain("-XX:AOTCache=" + cache);
+        assertThat(server()).doesNotContain(cache).noneMatch(line -> line.contains("zabra.aot"));
 
         environment.clear();
-        Path file = home.resolveSibling("flags");
+        Path file = Files.writeString(home.resolveSibling("flags"), "-Xss1m -Xshare:off\n");
         for (String prefix : List.of("@", "-XX:VMOptionsFile=")) {
             environment.put("SERVER_JVMFLAGS", prefix + file);
-            Files.writeString(file, "-Xss1m\n");
-            assertThat(server()).as(prefix).contains("-XX:AOTCache=" + cache);
-            Files.writeString(file, "-Xss1m -Xshare:off\n");
-            assertThat(server()).as(prefix).doesNotContain("-XX:AOTCache=" + cache);
+            assertThat(server()).as(prefix).doesNotContain(cache);
         }
 
         environment.clear();
         Files.writeString(home.resolve("jre/release"), "JAVA_VERSION=\"25.0.4\"\n");
-        assertThat(server())
-                .as("another Java")
-                .anyMatch(line -> line.startsWith("-Dzabra.aot.missing="));
+        assertThat(server()).as("another Java").contains("-Dzabra.aot.missing=true");
     }
 
     @Test
-    void aServerTrainsOnlyIfItCouldUseTheCacheAndNobodyObjects() throws Exception {
-        assertThat(server()).anyMatch(line -> line.startsWith("-Dzabra.aot.missing="));
-        for (Map.Entry<String, String> objection :
-                Map.of(
-                                "ZABRA_NO_AOT",
-                                "1",
-                                "JVMFLAGS",
-                                "-Xshare:auto",
-                                "SERVER_JVMFLAGS",
-                                "-javaagent:other.jar")
-                        .entrySet()) {
-            environment.clear();
-            environment.put(objection.getKey(), objection.getValue());
-            assertThat(server())
-                    .as("%s", objection)
-                    .noneMatch(line -> line.startsWith("-Dzabra.aot.missing="));
+    void aPrivateCacheIsUsedOnlyIfNobodyElseCanWriteItsDirectory() throws Exception {
+        environment.put("HOME", directory.toString());
+        Path own = Files.createDirectories(directory.resolve(".cache/zabra"));
+        Path cache = Files.createFile(own.resolve(wanted(server()).getFileName()));
+        for (String mode : List.of("rwxr-xr-x", "rwxrwxr-x", "rwxr-xrwx")) {
+            Files.setPosixFilePermissions(own, PosixFilePermissions.fromString(mode));
+            assertThat(server().contains("-XX:SharedArchiveFile=" + cache))
+                    .as(mode)
+                    .isEqualTo(mode.equals("rwxr-xr-x"));
         }
     }
 

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.aot.AotCache;
+import zabra.tools.aot.CacheFile;
 
 /** {@code zabra aot}: writes the cache that makes servers start faster. */
 @Command(
@@ -16,10 +17,9 @@ import zabra.tools.aot.AotCache;
             "",
             "Runs servers for about 20 seconds, with a temporary data directory, and writes a JVM"
                 + " AOT cache of about 40 MB beside the jars. `zabra server` and `zabra dev` use it"
-                + " from then on. A server that may write there runs this command by itself if the"
-                + " cache is missing. Run it again after an update of the JDK: the JVM ignores a"
-                + " cache that does not match. It also ignores the cache with heaps of more than 32"
-                + " GB, ZGC, or an agent other than the JMX exporter."
+                + " from then on. The cache fits this Java, and a server with the present"
+                + " ZK_SERVER_HEAP, JVMFLAGS and SERVER_JVMFLAGS. The agents in these flags do not"
+                + " run. A server without a fitting cache runs this command by itself."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the cache was written", "1:something failed; nothing was changed"},
@@ -30,13 +30,22 @@ public final class AotCommand extends Subcommand {
     protected int run() throws IOException, InterruptedException {
 
         String launcher = System.getProperty("zabra.launcher");
-        String name = System.getProperty("zabra.aot");
-        if (launcher == null || name == null) {
+        String own = System.getProperty("zabra.aot");
+        if (launcher == null || own == null) {
             throw new IOException("run this command by bin/zabra");
         }
+        // A server names the cache that its own flags need.
+        String name = System.getenv().getOrDefault("ZABRA_AOT_FILE", own);
         Path target = Path.of(name).toAbsolutePath();
+        // The jars or Java may have been replaced since that server started.
+        if (!new CacheFile(target).hasJarsOf(new CacheFile(Path.of(own)))) {
+            throw new IOException("the jars or Java have changed, so " + target + " would not fit");
+        }
         AotCache.build(
-                Path.of(launcher), target, System.getProperty("zabra.aot.flag", ""), report.text());
+                Path.of(launcher),
+                new CacheFile(target),
+                System.getProperty("zabra.aot.flag", ""),
+                report.text());
         report.jsonResult(new JsonObject().put("cache", target).put("bytes", Files.size(target)));
         return 0;
     }

@@ -1,167 +1,207 @@
 package zabra.cli.launcher;
 
-import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.cli.terminal.Failure;
+import zabra.tools.aot.AotCache;
+import zabra.tools.aot.CacheFile;
 
 /**
- * Runs {@code zabra aot} beside a server whose installation has no AOT cache. {@code bin/zabra}
- * decides whether to do so. The output goes to a file beside the cache. While that file exists, no
- * other server trains, so a failed training is not repeated at each start. Thread-safe.
+ * Runs {@code zabra aot} beside a server whose JVM has taken no cache, or says once why it does
+ * not. The output goes to a file beside the cache. While that file is new, no other server makes
+ * the same cache. Thread-safe.
  */
 final class BackgroundTraining {
     /** The server's own first minute needs the CPU more. */
-    private static final int DELAY_SECONDS = 60;
+    private static final Duration DELAY = Duration.ofMinutes(1);
 
-    /** Four times what the training takes. */
-    private static final long NEEDED_KIB = 2L << 20;
+    /** An output of this age belongs to a training that has failed or was killed. */
+    static final Duration ABANDONED = Duration.ofMinutes(10);
 
-    /** Ten times what the training and the cache take. */
-    private static final long NEEDED_DISK_BYTES = 1L << 30;
+    /**
+     * What {@code bin/zabra} has told the JVM.
+     *
+     * @param offered whether the cache existed at the start
+     * @param flag the JVM flag that goes with each cache; may be empty
+     * @param privateDirectory gets the cache if the cache's own directory cannot be written
+     */
+    record Request(
+            Path launcher, CacheFile cache, boolean offered, String flag, Path privateDirectory) {}
 
-    /** The training gets none of this server's flags, so it uses the JVM's default. */
-    private static final Path TEMPORARY = Path.of("/tmp");
+    /** Says why no training may write to a directory now. */
+    interface Room {
+        Optional<String> objection(Path directory) throws IOException;
+    }
 
-    private final Path launcher;
-    private final Path cache;
-    private final Path output;
-    private final ToLongFunction<Path> freeBytes;
+    /** Null in an image that has started Java without the launcher. */
+    private final Request request;
+
+    private final Room room;
 
     /** Null before the training starts. */
     private Process process;
 
+    private Path output;
     private boolean cancelled;
 
-    BackgroundTraining(Path launcher, Path cache, ToLongFunction<Path> freeBytes) {
-        this.launcher = launcher;
-        this.cache = cache;
-        this.output = Path.of(cache + ".log");
-        this.freeBytes = freeBytes;
+    BackgroundTraining(Request request, Room room) {
+        this.request = request;
+        this.room = room;
     }
 
-    /** Null if the launcher has not asked for a training. */
-    static BackgroundTraining ifRequested() {
-        String cache = System.getProperty("zabra.aot.missing");
+    /** Null if the JVM has taken its cache, or if nobody has named one. */
+    static BackgroundTraining ifNeeded() {
+        String cache = System.getProperty("zabra.aot");
+        boolean offered = !Boolean.getBoolean("zabra.aot.missing");
+        // A JVM that refuses the cache does not fall back on the JDK's archive, and shares nothing.
+        if (cache == null || (offered && System.getProperty("java.vm.info").contains("sharing"))) {
+            return null;
+        }
         String launcher = System.getProperty("zabra.launcher");
-        return cache == null || launcher == null
-                ? null
-                : new BackgroundTraining(
-                        Path.of(launcher),
-                        Path.of(cache),
-                        directory -> directory.toFile().getUsableSpace());
+        return new BackgroundTraining(
+                launcher == null
+                        ? null
+                        : new Request(
+                                Path.of(launcher),
+                                new CacheFile(Path.of(cache)),
+                                offered,
+                                System.getProperty("zabra.aot.flag", ""),
+                                Path.of(System.getProperty("zabra.aot.private", ""))),
+                TrainingRoom::ofThisMachine);
     }
 
     /** Returns at once. */
     void startLater() {
-        CompletableFuture.delayedExecutor(DELAY_SECONDS, TimeUnit.SECONDS)
-                .execute(this::startIfThereIsRoom);
+        startAfter(DELAY);
     }
 
-    private void startIfThereIsRoom() {
+    private void startAfter(Duration delay) {
+        CompletableFuture.delayedExecutor(delay.toSeconds(), TimeUnit.SECONDS)
+                .execute(
+                        () -> Thread.ofPlatform().name("zabra-training").daemon().start(this::run));
+    }
+
+    private void run() {
         try {
-            long totalBytes =
-                    ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
-                            .getTotalMemorySize();
-            if (hasFreeMemory(Files.readString(Path.of("/proc/meminfo")), totalBytes)
-                    && hasAllCores(
-                            Files.readString(Path.of("/proc/cpuinfo")),
-                            Runtime.getRuntime().availableProcessors())) {
-                start();
-            }
+            train().ifPresent(BackgroundTraining::sayWhy);
         } catch (IOException e) {
-            log().debug("The free memory is unknown, so no AOT cache is made: {}", e.toString());
+            sayWhy(Failure.text(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    /**
-     * Under the memory limit of a container or service, the training could get the server killed.
-     *
-     * @param totalBytes what the JVM sees: less than the machine has if there is such a limit
-     */
-    static boolean hasFreeMemory(String meminfo, long totalBytes) {
-        return totalBytes / 1024 >= kib(meminfo, "MemTotal")
-                && kib(meminfo, "MemAvailable") >= NEEDED_KIB;
+    private static void sayWhy(String reason) {
+        log().info(
+                        "This server starts more slowly, because it has no AOT cache: {}. See"
+                                + " docs/machine.md#the-aot-cache",
+                        reason);
     }
 
-    /**
-     * Under a CPU quota, the training would get the server throttled in spite of its low priority.
-     */
-    static boolean hasAllCores(String cpuinfo, int availableCores) {
-        return availableCores
-                >= cpuinfo.lines().filter(line -> line.startsWith("processor")).count();
-    }
-
-    private static long kib(String meminfo, String name) {
-        Matcher line = Pattern.compile(name + ": *(\\d+) kB").matcher(meminfo);
-        return line.find() ? Long.parseLong(line.group(1)) : 0;
-    }
-
-    /** The result completes when the training has ended, or has not begun. */
-    synchronized CompletableFuture<?> start() {
-        // Another server of this installation may have made the cache since this one started.
-        if (!cancelled && !Files.exists(cache) && hasFreeDisks()) {
-            try {
-                Files.createFile(output);
-                process = command().start();
-                log().info(
-                                "Making the AOT cache in the background, so that later starts are"
-                                        + " faster. ZABRA_NO_AOT=1 prevents this");
-                return process.onExit().thenRun(this::ended);
-            } catch (FileAlreadyExistsException e) {
-                log().info(
-                                "This server makes no AOT cache, because {} exists. If no other"
-                                    + " server is making the cache now, run \"zabra aot\" to try"
-                                    + " again",
-                                output);
-            } catch (IOException e) {
-                log().info(
-                                "Cannot make the AOT cache, which only shortens the start: {}",
-                                e.toString());
+    /** Waits for the end of the training. Returns why the server stays without a cache. */
+    Optional<String> train() throws IOException, InterruptedException {
+        if (request == null) {
+            return Optional.of("the image has none that fits the JVM's flags");
+        }
+        CacheFile cache = request.cache();
+        // Another server may have made the cache, or have replaced a damaged one.
+        if (Files.exists(cache.path()) && isIntact(cache)) {
+            return request.offered()
+                    ? Optional.of(
+                            "the JVM has refused "
+                                    + cache.path()
+                                    + ", which is intact. With -Xlog:aot,cds it names the flag")
+                    : Optional.empty();
+        }
+        boolean writable = Files.isWritable(cache.path().getParent());
+        CacheFile target = writable ? cache : cache.in(request.privateDirectory());
+        Optional<String> objection = room.objection(target.path().getParent());
+        if (objection.isEmpty() && !writable) {
+            objection = TrainingRoom.privateDirectory(request.privateDirectory());
+            if (objection.isEmpty() && Files.exists(target.path()) && isIntact(target)) {
+                return Optional.empty();
             }
         }
-        return CompletableFuture.completedFuture(null);
+        return objection.isPresent() ? objection : make(target);
     }
 
-    /** The server's own data may be on one of these disks. */
-    private boolean hasFreeDisks() {
-        return freeBytes.applyAsLong(TEMPORARY) >= NEEDED_DISK_BYTES
-                && freeBytes.applyAsLong(cache.getParent()) >= NEEDED_DISK_BYTES;
+    private boolean isIntact(CacheFile cache) throws IOException, InterruptedException {
+        return AotCache.isIntact(request.launcher(), cache, request.flag());
     }
 
-    private ProcessBuilder command() {
-        ProcessBuilder builder =
-                new ProcessBuilder("nice", launcher.toString(), "aot")
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile());
-        // This server's flags would give the temporary servers its ports, files and heap.
-        Map<String, String> environment = builder.environment();
-        environment.keySet().removeIf(name -> !name.equals("PATH"));
-        environment.put("ZABRA_JAVA_HOME", System.getProperty("java.home"));
-        environment.put("ZK_SERVER_HEAP", "512");
-        return builder;
-    }
-
-    private synchronized void ended() {
-        if (process.exitValue() == 0) {
+    private Optional<String> make(CacheFile target) throws IOException, InterruptedException {
+        Process started = start(target);
+        if (started == null) {
+            return Optional.empty();
+        }
+        int code = started.waitFor();
+        synchronized (this) {
+            if (cancelled) {
+                return Optional.empty();
+            }
+            if (code != 0) {
+                return Optional.of("the training has failed, and " + output + " says why");
+            }
             log().info("The AOT cache is ready for the next start");
             deleteOutput();
-        } else if (!cancelled) {
-            log().info(
-                            "The AOT cache was not made, and {} says why. Run \"zabra aot\" to try"
-                                    + " again",
-                            output);
         }
+        try {
+            target.removeUnused();
+        } catch (IOException e) {
+            log().info("Cannot delete an unused AOT cache: {}", Failure.text(e));
+        }
+        return Optional.empty();
+    }
+
+    /** Null if the server stops, or if another training may be running. */
+    private synchronized Process start(CacheFile target) throws IOException {
+        if (cancelled) {
+            return null;
+        }
+        output = Path.of(target.path() + ".log");
+        long abandoned = Instant.now().minus(ABANDONED).toEpochMilli();
+        // The distance counts in both directions, because the clock may have been set back.
+        long changed = output.toFile().lastModified();
+        if (changed != 0
+                && (changed < abandoned || changed > abandoned + 2 * ABANDONED.toMillis())) {
+            Files.deleteIfExists(output);
+        }
+        try {
+            Files.createFile(output);
+        } catch (FileAlreadyExistsException e) {
+            startAfter(ABANDONED);
+            return null;
+        }
+        process = command(target).start();
+        log().info(
+                        "Making the AOT cache in the background, so that later starts are faster."
+                                + " ZABRA_NO_AOT=1 prevents this");
+        return process;
+    }
+
+    private ProcessBuilder command(CacheFile target) {
+        ProcessBuilder builder =
+                new ProcessBuilder("nice", request.launcher().toString(), "aot")
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        // This server's flags would give the command its ports, files, heap and agents.
+        Map<String, String> environment = builder.environment();
+        environment.keySet().removeIf(name -> !name.matches("PATH|LANG|LC_.*"));
+        environment.put("ZABRA_JAVA_HOME", System.getProperty("java.home"));
+        environment.put("ZABRA_NO_BUILD", "yes");
+        environment.put("ZABRA_AOT_FILE", target.path().toString());
+        environment.put("ZK_SERVER_HEAP", "512");
+        return builder;
     }
 
     /** The server stops. Its next start may try again. */

@@ -22,8 +22,8 @@ final class RunningServer {
     private final Thread hook = new Thread(this::stop, "shutdown");
     private boolean started;
 
-    /** Null if no AOT cache is to be made. */
-    private final BackgroundTraining training = BackgroundTraining.ifRequested();
+    /** Null if the JVM has its cache. */
+    private final BackgroundTraining training = BackgroundTraining.ifNeeded();
 
     /** Null until there is something to close. Guarded by this. */
     private ZabraServer server;
@@ -47,10 +47,7 @@ final class RunningServer {
         ServerEnvironment process = ServerEnvironment.system().withHeapPolicy(new HeapGuard());
         ZabraServer running = ZabraServer.start(config, process, this::assembled);
         started = true;
-        String members = System.getProperty(TrainedMembers.FILES);
-        if (members != null) {
-            TrainedMembers.start(members);
-        }
+        TrainedMembers.startIfAsked();
         if (training != null) {
             training.startLater();
         }

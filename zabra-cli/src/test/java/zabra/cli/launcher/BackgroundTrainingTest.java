@@ -5,113 +5,127 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.tools.aot.CacheFile;
 
 final class BackgroundTrainingTest {
+    /** For a launcher whose JVM refuses the cache. Only the training gets the argument aot. */
+    private static final String DAMAGED = "[ $1 = aot ] || exit 1; ";
+
     @TempDir private Path directory;
-    private final Map<Path, Long> freeBytes = new HashMap<>();
+    private String cacheName = "zabra-1.aot";
+    private boolean offered;
+    private Optional<String> objection = Optional.empty();
 
     private BackgroundTraining training(String script) throws IOException {
         Path launcher = Files.createTempFile(directory, "zabra", "");
         Files.writeString(launcher, "#!/bin/sh\ncd '" + directory + "'\n" + script + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         return new BackgroundTraining(
-                launcher, cache(), disk -> freeBytes.getOrDefault(disk, Long.MAX_VALUE));
+                new BackgroundTraining.Request(
+                        launcher,
+                        new CacheFile(cache()),
+                        offered,
+                        "",
+                        directory.resolve("private")),
+                _ -> objection);
     }
 
     private Path cache() {
-        return directory.resolve("zabra-1.aot");
+        return directory.resolve(cacheName);
     }
 
     private Path output() {
-        return directory.resolve("zabra-1.aot.log");
+        return directory.resolve(cacheName + ".log");
     }
 
     @Test
-    void theTrainingGetsNoVariableOfTheServerAndLeavesNoOutput() throws IOException {
-        training("echo $1 >arguments; env >variables").start().join();
+    void theTrainingGetsNoVariableOfTheServerAndLeavesNoOutputAndNoUnusedCache() throws Exception {
+        Path unused = Files.createFile(directory.resolve("zabra-1.jsa"));
+        assertThat(training("echo $1 >arguments; env >variables").train()).isEmpty();
 
         assertThat(directory.resolve("arguments")).hasContent("aot");
         assertThat(Files.readAllLines(directory.resolve("variables")))
-                .contains("ZK_SERVER_HEAP=512")
+                .contains("ZK_SERVER_HEAP=512", "ZABRA_AOT_FILE=" + cache())
                 .allMatch(line ->
                         line.matches(
-                                "(PATH|ZABRA_JAVA_HOME|ZK_SERVER_HEAP|PWD|OLDPWD|SHLVL|_)=.*"));
+                                "(PATH|LANG|LC_.*|ZABRA_(JAVA_HOME|NO_BUILD|AOT_FILE)|ZK_SERVER_HEAP"
+                                    + "|PWD|OLDPWD|SHLVL|_)=.*"));
         assertThat(output()).doesNotExist();
+        assertThat(unused).doesNotExist();
     }
 
     @Test
-    void aFailedTrainingKeepsItsOutputAndIsNotRepeated() throws IOException {
-        training("echo no room; exit 1").start().join();
-        training("touch repeated").start().join();
-
+    void aFailedOrKilledTrainingIsRepeatedOnlyWhenItsOutputIsOld() throws Exception {
+        assertThat(training("echo no room; exit 1").train())
+                .contains("the training has failed, and " + output() + " says why");
+        BackgroundTraining early = training("touch repeated");
+        early.train();
+        early.cancel();
         assertThat(output()).hasContent("no room");
         assertThat(directory.resolve("repeated")).doesNotExist();
+
+        Files.setLastModifiedTime(output(), FileTime.from(Instant.ofEpochSecond(1)));
+        training("touch repeated").train();
+        assertThat(directory.resolve("repeated")).exists();
     }
 
     @Test
-    void aStopEndsTheTrainingAndAllowsAnotherOne() throws IOException {
-        BackgroundTraining training = training("exec cat");
-        CompletableFuture<?> end = training.start();
+    void aStopEndsTheTrainingAndAllowsAnotherOne() throws Exception {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        BackgroundTraining training = training("echo begun >pipe; exec cat");
+        FutureTask<Optional<String>> end = new FutureTask<>(training::train);
+        Thread.ofPlatform().start(end);
+        assertThat(Files.readAllLines(pipe)).containsExactly("begun");
         training.cancel();
-        end.join();
 
+        assertThat(end.get()).isEmpty();
         assertThat(output()).doesNotExist();
     }
 
     @Test
-    void noTrainingBeginsAfterAStop() throws IOException {
-        BackgroundTraining training = training("touch begun");
-        training.cancel();
-        training.start().join();
+    void noTrainingBeginsAfterAStopOrWithoutRoom() throws Exception {
+        BackgroundTraining stopped = training("touch begun");
+        stopped.cancel();
+        assertThat(stopped.train()).isEmpty();
+        objection = Optional.of("no room");
+        assertThat(training("touch begun").train()).isEqualTo(objection);
 
         assertThat(directory.resolve("begun")).doesNotExist();
     }
 
     @Test
-    void noTrainingBeginsIfAnotherServerHasMadeTheCacheMeanwhile() throws IOException {
-        BackgroundTraining training = training("touch begun");
+    void anIntactCacheIsNotMadeAgainEvenIfThisJvmHasRefusedIt() throws Exception {
+        String script = "[ $1 != aot ] || touch begun";
         Files.createFile(cache());
-        training.start().join();
+        assertThat(training(script).train()).as("another server has made it").isEmpty();
+        offered = true;
+        assertThat(training(script).train().orElseThrow()).contains("has refused " + cache());
 
         assertThat(directory.resolve("begun")).doesNotExist();
     }
 
     @Test
-    void aNearlyFullDiskPreventsTheTrainingUntilThereIsRoom() throws IOException {
-        for (Path disk : List.of(Path.of("/tmp"), directory)) {
-            freeBytes.put(disk, 100L << 20);
-            training("touch begun").start().join();
-            assertThat(directory.resolve("begun")).as("%s", disk).doesNotExist();
-            freeBytes.clear();
-        }
+    void aDamagedCacheIsMadeAgain() throws Exception {
+        Files.createFile(cache());
+        offered = true;
+        assertThat(training(DAMAGED + "touch begun").train()).isEmpty();
 
-        training("touch begun").start().join();
         assertThat(directory.resolve("begun")).exists();
     }
 
+    /** Root may write everywhere, but not into a missing directory. */
     @Test
-    void aMemoryLimitOrLittleFreeMemoryPreventsTheTraining() {
-        String meminfo = "MemTotal:        8388608 kB\nMemAvailable:    %d kB\n";
+    void thePrivateDirectoryGetsTheCacheIfLibCannotBeWritten() throws Exception {
+        cacheName = "missing/zabra-1.aot";
+        assertThat(training("touch \"$ZABRA_AOT_FILE\"").train()).isEmpty();
 
-        assertThat(BackgroundTraining.hasFreeMemory(meminfo.formatted(3 << 20), 8L << 30)).isTrue();
-        assertThat(BackgroundTraining.hasFreeMemory(meminfo.formatted(3 << 20), 4L << 30))
-                .isFalse();
-        assertThat(BackgroundTraining.hasFreeMemory(meminfo.formatted(1 << 20), 8L << 30))
-                .isFalse();
-        assertThat(BackgroundTraining.hasFreeMemory("", 8L << 30)).isFalse();
-    }
-
-    @Test
-    void aCpuQuotaPreventsTheTraining() {
-        String cpuinfo = "processor\t: 0\nmodel\t: 1\n\nprocessor\t: 1\n";
-
-        assertThat(BackgroundTraining.hasAllCores(cpuinfo, 2)).isTrue();
-        assertThat(BackgroundTraining.hasAllCores(cpuinfo, 1)).isFalse();
+        assertThat(directory.resolve("private/zabra-1.aot")).exists();
     }
 }

@@ -5,12 +5,11 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import zabra.bench.BenchException;
 import zabra.storage.DurableFiles;
 import zabra.tools.dev.EnsembleLayout;
@@ -18,10 +17,11 @@ import zabra.tools.dev.FreePorts;
 import zabra.tools.dev.ProcessEnd;
 import zabra.tools.dev.ServerFiles;
 
-/** Builds the JVM's AOT cache from the classes that servers load under all kinds of request. */
+/** Builds a {@link CacheFile} from the classes that servers load under all kinds of request. */
 public final class AotCache {
 
     private static final String CACHE = "zabra.aot";
+    private static final String CLASS_LIST = "classes";
 
     /** Only classes: no profiles and no machine code. Decision 0034 has the reasons. */
     private static final List<String> TRAINING =
@@ -36,11 +36,15 @@ public final class AotCache {
                     "-XX:-AOTAdapterCaching",
                     "-XX:-AOTStubCaching");
 
-    /**
-     * For the measurement only: with AOTMode the JVM fails if it cannot use the cache. Real servers
-     * ignore such a cache.
-     */
-    private static final String WITH = "-XX:AOTCache=" + CACHE + " -XX:AOTMode=on";
+    /** A class archive is made from a list, after the training. */
+    private static final List<String> LISTING =
+            List.of("-XX:DumpLoadedClassList=" + CLASS_LIST, "-XX:TieredStopAtLevel=1");
+
+    private static final List<String> DUMP =
+            List.of(
+                    "-Xshare:dump",
+                    "-XX:SharedClassListFile=" + CLASS_LIST,
+                    "-XX:SharedArchiveFile=" + CACHE);
 
     private static final List<String> WITHOUT = List.of("-Xshare:auto");
 
@@ -51,22 +55,30 @@ public final class AotCache {
      *
      * @param flag the JVM flag that the launcher adds whenever it uses the cache; may be empty
      */
-    public static void build(Path launcher, Path target, String flag, PrintWriter out)
+    public static void build(Path launcher, CacheFile target, String flag, PrintWriter out)
             throws IOException, InterruptedException {
-        if (!Files.isWritable(target.getParent())) {
-            throw new IOException(target.getParent() + " cannot be written");
+        if (!Files.isWritable(target.path().getParent())) {
+            throw new IOException(target.path().getParent() + " cannot be written");
         }
         Path directory = Files.createTempDirectory("zabra-aot-");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory), "shutdown"));
         try {
             out.println("Training: running temporary servers for about 20 seconds");
-            Path cache = train(launcher, directory, flag);
-            long withMillis = firstAnswerMillis(launcher, directory, List.of(WITH, flag));
+            List<String> fitting = fitting(target, flag);
+            train(launcher, directory, joined(fitting, target.isLinked() ? TRAINING : LISTING));
+            if (!target.isLinked()) {
+                TrainingServer.runJvm(launcher, directory, joined(fitting, DUMP));
+            }
+            List<String> with = joined(fitting, required(CACHE));
+            long withMillis = firstAnswerMillis(launcher, directory, with);
             long withoutMillis = firstAnswerMillis(launcher, directory, WITHOUT);
-            install(cache, target);
+            // The replacement is atomic, because a server may start meanwhile.
+            Path cache = directory.resolve(CACHE);
+            DurableFiles.replaceLike(cache, target.path(), file -> Files.copy(cache, file));
+            target.removeOutdated();
             out.printf(
                     "%s: %d MB%nTime to the first answer: %d ms with the cache, %d ms without it%n",
-                    target, Files.size(target) / 1_000_000, withMillis, withoutMillis);
+                    target.path(), Files.size(cache) / 1_000_000, withMillis, withoutMillis);
         } catch (BenchException e) {
             throw new IOException("the training failed: " + e.getMessage(), e);
         } finally {
@@ -74,23 +86,45 @@ public final class AotCache {
         }
     }
 
-    private static Path train(Path launcher, Path directory, String flag)
+    /**
+     * Asks a JVM without the user's flags whether it takes the cache.
+     *
+     * @param flag as for {@link #build}
+     */
+    public static boolean isIntact(Path launcher, CacheFile cache, String flag)
+            throws IOException, InterruptedException {
+        List<String> flags =
+                joined(fitting(cache, flag), required(cache.path().getFileName().toString()));
+        return TrainingServer.startsJvm(launcher, cache.path().getParent(), flags);
+    }
+
+    private static List<String> fitting(CacheFile cache, String flag) {
+        return joined(cache.layoutFlags(), List.of(flag));
+    }
+
+    /** With these flags the JVM fails if it cannot use the cache. Real servers ignore the cache. */
+    private static List<String> required(String cache) {
+        return List.of("-XX:SharedArchiveFile=" + cache, "-Xshare:on", "-XX:+VerifySharedSpaces");
+    }
+
+    private static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    private static void train(Path launcher, Path directory, List<String> recording)
             throws IOException, InterruptedException {
         try (TrainingServer server = start(launcher, directory, WITHOUT)) {
             server.firstAnswerMillis();
             TrainingLoad.fillData(server.clients());
             server.stop();
         }
-        Path cache = directory.resolve(CACHE);
         List<Integer> ports = FreePorts.find("127.0.0.1", 3, List.of());
         EnsembleLayout ensemble = EnsembleLayout.of(directory, "127.0.0.1", ports);
         ensemble.write();
         InetAddress loopback = InetAddress.getLoopbackAddress();
         List<InetSocketAddress> members =
                 ports.stream().map(port -> new InetSocketAddress(loopback, port)).toList();
-        List<String> flags = new ArrayList<>(TRAINING);
-        flags.add(flag);
-        flags.add(TrainedMembers.flag(ensemble));
+        List<String> flags = joined(recording, List.of(TrainedMembers.flag(ensemble)));
         try (TrainingServer server = start(launcher, directory, flags)) {
             server.firstAnswerMillis();
             TrainingLoad.runAll(List.of(server.clients()));
@@ -101,11 +135,10 @@ public final class AotCache {
             TrainingLoad.failOver(members, new LeaderKill(server, members));
             TrainingLoad.askStatus(server.clients(), server.pages());
             int code = server.stop();
-            if (code != 0 || !Files.isRegularFile(cache)) {
-                throw server.failure("the training run wrote no cache, and ended with " + code);
+            if (code != 0) {
+                throw server.failure("the training run ended with " + code);
             }
         }
-        return cache;
     }
 
     private static long firstAnswerMillis(Path launcher, Path directory, List<String> flags)
@@ -122,19 +155,6 @@ public final class AotCache {
             throws IOException {
         List<Integer> ports = FreePorts.find("127.0.0.1", 2, List.of());
         return TrainingServer.start(launcher, directory, ports.getFirst(), ports.getLast(), flags);
-    }
-
-    /** Replaces the cache atomically, because a server may start meanwhile. */
-    private static void install(Path cache, Path target) throws IOException {
-        DurableFiles.replaceLike(cache, target, out -> Files.copy(cache, out));
-        try (DirectoryStream<Path> all =
-                Files.newDirectoryStream(target.getParent(), "zabra-*.aot")) {
-            for (Path each : all) {
-                if (!each.equals(target)) {
-                    Files.delete(each); // It belongs to other jars or another Java.
-                }
-            }
-        }
     }
 
     /** Ctrl-C would leave the servers of the training and their data. */

@@ -19,7 +19,10 @@ import zabra.tools.dev.EnsembleLayout;
  */
 public final class TrainedMembers {
     /** The system property that names their configurations. */
-    public static final String FILES = "zabra.aot.members";
+    private static final String FILES = "zabra.aot.members";
+
+    /** The system property that is true if a training has started this process. */
+    static final String TRAINER = "zabra.aot.trainer";
 
     private static final String SEPARATOR = ",";
 
@@ -28,13 +31,24 @@ public final class TrainedMembers {
 
     private TrainedMembers() {}
 
+    /** Does nothing in a real server. A temporary server ends if its training is killed. */
+    public static void startIfAsked() throws IOException {
+        if (Boolean.getBoolean(TRAINER)) {
+            ProcessHandle.current()
+                    .parent()
+                    .ifPresent(trainer ->
+                            trainer.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
+        }
+        String files = System.getProperty(FILES);
+        if (files != null) {
+            start(files);
+        }
+    }
+
     /**
-     * Starts them; they run until the process ends. A byte on standard input kills the member with
-     * that index.
-     *
-     * @param files what {@link #FILES} says
+     * They run until the process ends. A byte on standard input kills the member with that index.
      */
-    public static void start(String files) throws IOException {
+    private static void start(String files) throws IOException {
         List<ZabraServer> members = new ArrayList<>();
         for (String file : List.of(files.split(SEPARATOR))) {
             try {

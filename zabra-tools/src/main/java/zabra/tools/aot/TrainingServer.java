@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -58,26 +59,52 @@ final class TrainingServer implements AutoCloseable {
                 """
                         .formatted(clients, pages));
         File log = directory.resolve("log").toFile();
-        ProcessBuilder builder =
-                new ProcessBuilder(launcher.toString(), "server", "zoo.cfg")
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log);
-        prepare(builder.environment(), flags);
+        ProcessBuilder builder = command(launcher, directory, flags).redirectOutput(log);
         long begun = System.nanoTime();
         return new TrainingServer(builder.start(), begun, log, clients, pages);
     }
 
-    /** Removes the real server's settings from the environment, and adds JVM flags. */
+    /** Runs a server's JVM with flags that give it another job than the server, and waits. */
+    static void runJvm(Path launcher, Path directory, List<String> flags)
+            throws IOException, InterruptedException {
+        File log = directory.resolve("log").toFile();
+        Process process = command(launcher, directory, flags).redirectOutput(log).start();
+        try (TrainingServer jvm = new TrainingServer(process, System.nanoTime(), log, 0, 0)) {
+            if (jvm.awaitEnd() != 0) {
+                throw jvm.failure("the JVM ended with " + process.exitValue());
+            }
+        }
+    }
+
+    /** Whether a server's JVM starts with these flags. It writes no file, and runs no server. */
+    static boolean startsJvm(Path launcher, Path directory, List<String> flags)
+            throws IOException, InterruptedException {
+        List<String> all = new ArrayList<>(flags);
+        all.add("-version");
+        ProcessBuilder builder = command(launcher, directory, all);
+        return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0;
+    }
+
+    private static ProcessBuilder command(Path launcher, Path directory, List<String> flags) {
+        ProcessBuilder builder =
+                new ProcessBuilder(launcher.toString(), "server", "zoo.cfg")
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true);
+        prepare(builder.environment(), flags);
+        builder.environment().put("ZABRA_JAVA_HOME", System.getProperty("java.home"));
+        return builder;
+    }
+
+    /**
+     * Removes the real server's settings from the environment, and sets the JVM flags. Those
+     * settings would give a temporary server the real one's data, ports, log, heap and agents.
+     */
     static void prepare(Map<String, String> environment, List<String> flags) {
-        // They would override our file, for example with the real data directory.
-        environment.keySet().removeIf(name -> name.startsWith("ZABRA_SET_"));
-        // Do not write into the real server's log.
-        environment.remove("ZOO_LOG_DIR");
-        environment.remove("ZOOCFGDIR");
+        environment.keySet().removeIf(name -> !name.matches("PATH|LANG|LC_.*|LD_LIBRARY_PATH"));
         environment.put("ZABRA_NO_BUILD", "yes");
-        environment.merge(
-                "SERVER_JVMFLAGS", String.join(" ", flags), (theirs, ours) -> theirs + " " + ours);
+        environment.put("ZK_SERVER_HEAP", "512");
+        environment.put("JVMFLAGS", "-D" + TrainedMembers.TRAINER + "=true");
+        environment.put("SERVER_JVMFLAGS", String.join(" ", flags));
     }
 
     InetSocketAddress clients() {
@@ -129,6 +156,10 @@ final class TrainingServer implements AutoCloseable {
     /** Stops the server, and returns its exit code. */
     int stop() throws IOException, InterruptedException {
         process.destroy();
+        return awaitEnd();
+    }
+
+    private int awaitEnd() throws IOException, InterruptedException {
         if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw failure("the server does not end");
         }

@@ -35,17 +35,21 @@ class TrainingServerTest {
     }
 
     @Test
-    void theTrainedServerHasNothingOfTheRealOneButItsFlags() {
+    void theTrainedServerHasNothingOfTheRealOne() {
         Map<String, String> environment =
                 new TreeMap<>(
                         Map.of(
                                 "ZABRA_SET_DATADIR", "/real",
                                 "SERVER_JVMFLAGS", "-XX:+UseZGC",
+                                "JVMFLAGS", "-javaagent:a.jar",
+                                "JAVA_TOOL_OPTIONS", "-javaagent:b.jar",
                                 "PATH", "/bin"));
         TrainingServer.prepare(environment, List.of("-XX:A", "-XX:B"));
         assertThat(environment)
                 .containsOnly(
-                        entry("SERVER_JVMFLAGS", "-XX:+UseZGC -XX:A -XX:B"),
+                        entry("SERVER_JVMFLAGS", "-XX:A -XX:B"),
+                        entry("JVMFLAGS", "-Dzabra.aot.trainer=true"),
+                        entry("ZK_SERVER_HEAP", "512"),
                         entry("PATH", "/bin"),
                         entry("ZABRA_NO_BUILD", "yes"));
     }

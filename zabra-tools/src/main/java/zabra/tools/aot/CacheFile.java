@@ -1,0 +1,84 @@
+package zabra.tools.aot;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A cache, whose name says what it fits. {@code bin/zabra} chooses the name: a checksum of the jars
+ * and of Java, then the JVM's flags for the layout of objects, then the kind. An example is {@code
+ * zabra-12-34_-UseCompressedOops.jsa}.
+ */
+public record CacheFile(Path path) {
+    /** Whether it is an AOT cache. The other kind is a class archive, which fits more flags. */
+    boolean isLinked() {
+        return name().endsWith(".aot");
+    }
+
+    /** The flags of a JVM that lays out its objects as this cache does. */
+    List<String> layoutFlags() {
+        String stem = name().substring(0, name().lastIndexOf('.'));
+        return Arrays.stream(stem.split("_")).skip(1).map(flag -> "-XX:" + flag).toList();
+    }
+
+    /** The same cache in another directory. */
+    public CacheFile in(Path directory) {
+        return new CacheFile(directory.resolve(name()));
+    }
+
+    /** Whether both belong to the same jars and the same Java. */
+    public boolean hasJarsOf(CacheFile other) {
+        return checksum(name()).equals(checksum(other.name()));
+    }
+
+    /** Removes the caches beside this one that belong to other jars or to another Java. */
+    void removeOutdated() throws IOException {
+        removeOthers(name -> !checksum(name).equals(checksum(name())));
+    }
+
+    /** Removes the caches beside this one, but not the cache for a server with usual flags. */
+    public void removeUnused() throws IOException {
+        removeOthers(name -> !name.equals(checksum(name()) + ".aot"));
+    }
+
+    /** The cache of a running server always stays, and so does the output of its training. */
+    private void removeOthers(Predicate<String> chosen) throws IOException {
+        String running = commandLines();
+        try (DirectoryStream<Path> all =
+                Files.newDirectoryStream(path.getParent(), "zabra-*.{aot,jsa}{,.log}")) {
+            for (Path each : all) {
+                String name = each.getFileName().toString().replaceFirst("\\.log$", "");
+                if (!name.equals(name()) && chosen.test(name) && !running.contains(name)) {
+                    Files.deleteIfExists(each);
+                }
+            }
+        }
+    }
+
+    /** Java's own list of processes cuts long command lines. Empty without /proc. */
+    private static String commandLines() {
+        StringBuilder lines = new StringBuilder();
+        for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+            try {
+                Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
+                lines.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            } catch (IOException e) {
+                // The process has ended, or is hidden.
+            }
+        }
+        return lines.toString();
+    }
+
+    private static String checksum(String name) {
+        return name.replaceFirst("[_.].*", "");
+    }
+
+    private String name() {
+        return path.getFileName().toString();
+    }
+}
