@@ -6,6 +6,7 @@
 #   ZOO_LOG_DIR       where `zkServer.sh start` has a server log: ../logs; /var/log/zookeeper where it came as a package.
 #                     One in the foreground logs there only where this is set
 #   ZOO_LOG_FILE      the log's name in it (zabra.log)
+#   ZABRA_CONSOLE_LEVEL   INFO sends the whole log to standard output, too: to the .out file, or to the journal
 #   ZOOPIDFILE        where `zkServer.sh start` notes its process (zookeeper_server.pid in dataDir)
 #   JMXPORT           lets JMX in from other machines, by this port; see JMXAUTH, JMXSSL (false) and JMXHOSTNAME
 #   JMXDISABLE        any value but false switches JMXPORT off
@@ -57,7 +58,7 @@ else
 fi
 # The directory for a user's logback.xml, if ZOO_LOG_DIR was not set.
 export ZABRA_DEFAULT_LOG_DIR=${ZABRA_DEFAULT_LOG_DIR:-$ZOO_LOG_DIR}
-export ZOO_LOG_FILE ZOOPIDFILE ZOO_DATADIR_AUTOCREATE_DISABLE JAVA_HOME CLASSPATH ZK_SERVER_HEAP ZK_CLIENT_HEAP
+export ZOO_LOG_FILE ZABRA_CONSOLE_LEVEL ZOOPIDFILE ZOO_DATADIR_AUTOCREATE_DISABLE JAVA_HOME CLASSPATH ZK_SERVER_HEAP ZK_CLIENT_HEAP
 export JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS JMXDISABLE JMXPORT JMXAUTH JMXSSL JMXHOSTNAME
 
 zabra_jmx_enabled() { [ "${JMXDISABLE:-false}" = false ]; }

@@ -579,7 +579,7 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "a default differs from that of ZooKeeper 3.10",
-            "You can migrate without a change."),
+            "Set the key if you want the behaviour of ZooKeeper 3.10."),
     CONFIG_ENVIRONMENT(
             "config-environment",
             Scope.MIGRATION,
@@ -587,6 +587,65 @@ public enum FindingKind {
             StopRule.NONE,
             "an environment file lies beside `zoo.cfg`",
             "Start the server with Zabra's zkServer.sh, or as a service."),
+    MONITOR_LOG_FILE(
+            "monitor-log-file",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "Zabra ignores a file of Log4j, or would not write ZooKeeper's log file",
+            "Set ZOO_LOG_DIR and ZOO_LOG_FILE, or write a logback.xml."),
+    MONITOR_OUTPUT(
+            "monitor-output",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "standard output would get only warnings and errors",
+            "If you collect the log from there, set ZABRA_CONSOLE_LEVEL=INFO in zookeeper-env.sh."),
+    MONITOR_LOG_DIRECTORY(
+            "monitor-log-directory",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "the logs would be in another directory",
+            "If you collect the logs, set ZOO_LOG_DIR to their directory in zookeeper-env.sh."),
+    MONITOR_LOGGERS(
+            "monitor-loggers",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "`logback.xml` configures ZooKeeper's loggers",
+            "Give the logger zabra the same level and appenders."),
+    MONITOR_ADMIN_SERVER(
+            "monitor-admin-server",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "the admin server would no longer answer other machines",
+            "If a monitor or a probe asks it from outside, set admin.serverAddress=0.0.0.0."),
+    MONITOR_FLAGS(
+            "monitor-flags",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "the running ZooKeeper has an agent, a JMX port or a file of the JVM that Zabra would"
+                    + " lack",
+            "Add the flags to SERVER_JVMFLAGS in java.env, unless your unit or script sets them for"
+                    + " Zabra, too."),
+    MONITOR_PROCESS(
+            "monitor-process",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "the process would have another name",
+            "Let your monitors look for QuorumPeerMain."),
+    MONITOR_DIFFERENCES(
+            "monitor-differences",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "some metrics, log messages and files of ZooKeeper do not exist",
+            "Compare your alerts with docs/divergence.md#what-monitors-notice, which says what to"
+                    + " use."),
     CONFIG_FLAG(
             "config-flag",
             Scope.CHECK,

@@ -144,7 +144,8 @@ public final class CheckCommand extends Subcommand {
                         Path file = Path.of(subject);
                         LogSettings.check(file)
                                 .ifPresent(problem -> preflight.addLogProblem(file, problem));
-                        yield preflight.checkConfig(file, overrides, offline);
+                        yield preflight.checkConfig(
+                                file, overrides, offline, LogSettings.describe(file));
                     }
                     case DATA -> {
                         refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");

@@ -33,6 +33,8 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
     /** The variable that names the directory of log files. */
     public static final String DIRECTORY = "ZOO_LOG_DIR";
 
+    static final String DEFAULT_FILE = "zabra.log";
+
     private static final String FILE_SIZE_MAX = "50MB";
     private static final int OLD_FILES = 10;
 
@@ -61,7 +63,7 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         Logger start = context.getLogger(START_LOGGER);
         start.setAdditive(false);
         String directory = setting(DIRECTORY, "");
-        String path = directory + "/" + setting("ZOO_LOG_FILE", "zabra.log");
+        String path = directory + "/" + setting("ZOO_LOG_FILE", DEFAULT_FILE);
         OutputStreamAppender<ILoggingEvent> file =
                 consoleOnly || directory.isEmpty() ? null : file(path);
         boolean failed = file != null && !file.isStarted();

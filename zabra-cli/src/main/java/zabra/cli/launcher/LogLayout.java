@@ -6,11 +6,11 @@ import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.util.CachingDateFormatter;
 
 /**
- * Formats log lines like ZooKeeper, but without line numbers, which need a stack walk for each
- * statement.
+ * Formats log lines like ZooKeeper. The patterns of log shippers need a line number. It is always
+ * 1, because the real one would need a stack walk for each statement.
  *
- * <p>The same as logback's pattern {@code %d{ISO8601} [myid:ID] - %-5p [%t:%c{0}] - %m%n}. Logback
- * would load seventy classes to understand that.
+ * <p>The same as logback's pattern {@code %d{ISO8601} [myid:ID] - %-5p [%t:%c{0}@1] - %m%n}.
+ * Logback would load seventy classes to understand that.
  */
 final class LogLayout extends LayoutBase<ILoggingEvent> {
     private static final int LEVEL_WIDTH = 5;
@@ -39,7 +39,7 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
                         .append(event.getThreadName())
                         .append(':')
                         .append(logger, logger.lastIndexOf('.') + 1, logger.length())
-                        .append("] - ")
+                        .append("@1] - ")
                         .append(event.getFormattedMessage())
                         .append(System.lineSeparator());
         if (event.getThrowableProxy() != null) {

@@ -5,9 +5,12 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import zabra.server.serving.start.ProcessLog;
 import zabra.storage.FileSystemDisk;
+import zabra.tools.check.ServerLog;
 
 /**
  * Chooses the destination of the server's log, before anything is logged. Logback silently ignores
@@ -51,6 +54,23 @@ public final class LogSettings {
         }
         String directory = System.getenv(LogConfigurator.DIRECTORY);
         return isSet(directory) ? denied(Path.of(directory)) : Optional.empty();
+    }
+
+    /** How {@code zkServer.sh start} would let a server with this configuration file log. */
+    public static ServerLog describe(Path config) {
+        Map<String, String> environment = System.getenv();
+        String directory = environment.get(LogConfigurator.DIRECTORY);
+        Optional<String> own =
+                Optional.ofNullable(chosen(config, System.getProperty(CONFIGURATION)));
+        return new ServerLog(
+                Path.of(
+                        isSet(directory)
+                                ? directory
+                                : environment.getOrDefault("ZABRA_DEFAULT_LOG_DIR", "logs")),
+                environment.getOrDefault("ZOO_LOG_FILE", LogConfigurator.DEFAULT_FILE),
+                environment.containsKey("ZABRA_CONSOLE_LEVEL"),
+                own,
+                own.flatMap(LogSettings::find).map(LogbackFile::loggers).orElse(List.of()));
     }
 
     private static boolean isSet(String directory) {

@@ -2,6 +2,7 @@ package zabra.cli.launcher;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.model.LoggerModel;
 import ch.qos.logback.core.joran.event.SaxEventRecorder;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.model.AppenderModel;
@@ -57,6 +58,20 @@ final class LogbackFile {
                                     + " is missing; add its jar to CLASSPATH");
         } catch (IOException e) {
             return Optional.of(e.getMessage());
+        }
+    }
+
+    /** The names of the loggers that the file configures. Empty if it cannot be read. */
+    static List<String> loggers(URL file) {
+        try {
+            return Stream.ofNullable(parse(file))
+                    .flatMap(LogbackFile::withChildren)
+                    .filter(LoggerModel.class::isInstance)
+                    .map(model -> ((LoggerModel) model).getName())
+                    .filter(Objects::nonNull)
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
         }
     }
 

@@ -106,6 +106,23 @@ class CheckCommandTest {
     }
 
     @Test
+    void theSettingsOfZooKeepersLogThatWouldHaveNoEffectAreNamed() throws Exception {
+        Path file = config("dataDir=" + data(), "clientPort=" + TestClients.freePort());
+        Path log4j = Files.createFile(file.resolveSibling("log4j.properties"));
+        assertThat(check("--offline", file)).isZero();
+        assertThat(out.toString())
+                .contains("Zabra does not read " + log4j, "ZOO_LOG_FILE", "zabra.log")
+                .contains("-> To run no admin server", "admin.serverAddress=0.0.0.0");
+
+        Files.writeString(
+                file.resolveSibling("logback.xml"),
+                "<configuration><logger name='org.apache.zookeeper'"
+                        + " level='WARN'/></configuration>");
+        assertThat(check("--offline", file)).isZero();
+        assertThat(out.toString()).contains("configures the loggers org.apache.zookeeper.");
+    }
+
+    @Test
     void dataThatFillsTheMemoryBudgetBlocks() throws Exception {
         Path data = directory.resolve("data");
         server(data, "/" + "n".repeat(600_000)).close();

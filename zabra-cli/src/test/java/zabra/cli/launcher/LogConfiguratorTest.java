@@ -60,7 +60,7 @@ final class LogConfiguratorTest {
         LoggerContext context = configured(Map.of("zabra.myid", "3"));
         PatternLayoutEncoder expected = new PatternLayoutEncoder();
         expected.setContext(context);
-        expected.setPattern("%d{ISO8601} [myid:3] - %-5p [%t:%c{0}] - %m%n");
+        expected.setPattern("%d{ISO8601} [myid:3] - %-5p [%t:%c{0}@1] - %m%n");
         expected.start();
         Encoder<ILoggingEvent> own =
                 appender(context, Logger.ROOT_LOGGER_NAME, CONSOLE).getEncoder();
@@ -117,8 +117,8 @@ final class LogConfiguratorTest {
         context.stop();
         assertThat(Files.readAllLines(directory.resolve("zabra.log")))
                 .hasSize(2)
-                .anyMatch(line -> line.endsWith("Some] - first"))
-                .anyMatch(line -> line.endsWith("start] - second"));
+                .anyMatch(line -> line.endsWith("Some@1] - first"))
+                .anyMatch(line -> line.endsWith("start@1] - second"));
     }
 
     @ParameterizedTest

@@ -6,12 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeSet;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
 
@@ -103,6 +106,33 @@ public record OwnerProcess(long pid, List<String> arguments) {
             // Another user's.
         }
         return false;
+    }
+
+    /** The files that it has open for writing. Empty for another user's process. */
+    public List<Path> writtenFiles() {
+        Set<Path> written = new TreeSet<>();
+        try (DirectoryStream<Path> links =
+                Files.newDirectoryStream(PROCESSES.resolve(pid + "/fd"))) {
+            for (Path link : links) {
+                written(link).ifPresent(written::add);
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            // Another user's.
+        }
+        return List.copyOf(written);
+    }
+
+    /** The permissions of the link say how the file was opened. */
+    private static Optional<Path> written(Path link) {
+        try {
+            return Files.isRegularFile(link)
+                            && Files.getPosixFilePermissions(link, LinkOption.NOFOLLOW_LINKS)
+                                    .contains(PosixFilePermission.OWNER_WRITE)
+                    ? Optional.of(Files.readSymbolicLink(link))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty(); // The process has closed it meanwhile.
+        }
     }
 
     /** Whether its configuration names one of the directories. */

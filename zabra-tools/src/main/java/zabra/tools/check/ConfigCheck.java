@@ -22,6 +22,8 @@ import zabra.server.data.OwnerProcess;
 final class ConfigCheck {
     private static final String TOLERANT = "config.strict=false";
 
+    private static final String HARMLESS = "You can migrate without a change. ";
+
     /** Leaves time to renew a certificate by hand. */
     private static final Duration SOON = Duration.ofDays(21);
 
@@ -138,28 +140,28 @@ final class ConfigCheck {
                 loaded,
                 "admin.enableServer",
                 "Zabra runs the admin server, on 127.0.0.1 by default. ZooKeeper 3.10 does not.",
-                "To run no admin server, set the key to false.");
+                // Another finding says what a monitor on another machine needs.
+                (MonitorCheck.hidesAdminServer(loaded) ? "" : HARMLESS)
+                        + "To run no admin server, set the key to false.");
         changedDefault(
                 loaded,
                 "znode.container.maxNeverUsedIntervalMs",
                 "Zabra keeps a container that never had a child. ZooKeeper 3.10 deletes it after"
                         + " 300000 ms.",
-                "To have such containers deleted, set the key to 300000.");
+                HARMLESS + "To have such containers deleted, set the key to 300000.");
         if (loaded.config().http().metrics().isListening()) {
             changedDefault(
                     loaded,
                     "metricsProvider.httpPort",
                     "Zabra uses port 7000. ZooKeeper 3.10 has no default.",
-                    "To use another port, set the key.");
+                    HARMLESS + "To use another port, set the key.");
         }
     }
 
     private void changedDefault(LoadedConfig loaded, String key, String difference, String change) {
         if (loaded.applied().stream().noneMatch(setting -> setting.key().equals(key))) {
             report.add(
-                    FindingKind.CONFIG_DEFAULT.found(
-                            key + " is not set. " + difference,
-                            "You can migrate without a change. " + change));
+                    FindingKind.CONFIG_DEFAULT.found(key + " is not set. " + difference, change));
         }
     }
 

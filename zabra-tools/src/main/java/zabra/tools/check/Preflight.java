@@ -70,7 +70,8 @@ public final class Preflight {
     }
 
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
-    public CheckReport checkConfig(Path file, List<String> overrides, boolean offline) {
+    public CheckReport checkConfig(
+            Path file, List<String> overrides, boolean offline, ServerLog log) {
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
         if (loaded.isPresent()) {
             DataDirs dirs = loaded.get().config().dirs();
@@ -104,8 +105,13 @@ public final class Preflight {
                                         LocalTarget.ifRunning(own)));
             }
             HostNameCheck.check(loaded.get(), servers.zooKeeperVersions(), report.about(file));
+            Optional<OwnerProcess> zooKeeper = occupant.filter(OwnerProcess::isZooKeeper);
+            new LogCheck(file, log, System.getenv(), report.about(MonitorCheck.HEADING))
+                    .check(zooKeeper.map(OwnerProcess::writtenFiles).orElse(List.of()));
+            new MonitorCheck(System.getenv(), report.about(MonitorCheck.HEADING))
+                    .check(loaded.get(), zooKeeper, servers.zooKeeperVersions());
             servers.progress(report);
-            if (servers.isMigrated() && occupant.filter(OwnerProcess::isZooKeeper).isEmpty()) {
+            if (servers.isMigrated() && zooKeeper.isEmpty()) {
                 report.beQuiet();
             }
         }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -248,7 +249,13 @@ class EnsembleCheckTest {
                         .checkConfig(
                                 Files.write(directory.resolve("zoo.cfg"), lines),
                                 List.of(),
-                                false));
+                                false,
+                                new ServerLog(
+                                        Path.of("logs"),
+                                        "zabra.log",
+                                        true,
+                                        Optional.empty(),
+                                        List.of())));
 
         String said = out.toString();
         assertThat(said.contains("host names of other servers are not checked"))
