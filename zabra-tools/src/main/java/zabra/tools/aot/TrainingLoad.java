@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import zabra.bench.BenchException;
 import zabra.bench.BenchTarget;
 import zabra.bench.crowd.CrowdOptions;
 import zabra.bench.crowd.CrowdScenario;
@@ -62,7 +63,12 @@ final class TrainingLoad {
     /** Writes at each member, before and after the cue has killed the leader. */
     static void failOver(List<InetSocketAddress> members, Cue kill) {
         BenchTarget target = new BenchTarget(members, TIMEOUT);
-        CrowdScenario.GAP.run(new CrowdOptions(target, members.size(), 1, 1, 1, TIMEOUT), kill);
+        try {
+            CrowdScenario.GAP.run(new CrowdOptions(target, members.size(), 1, 1, 1, TIMEOUT), kill);
+        } catch (BenchException e) {
+            // On busy cores the writers may not return in time. The election has loaded its
+            // classes.
+        }
     }
 
     private static void load(
