@@ -21,6 +21,7 @@ public record NeededPort(String name, InetSocketAddress address) {
 
     public static final String HEALTH = "health.port";
     public static final String CONSOLE = "console.port";
+    static final String QUORUM = "the quorum port";
 
     public boolean overlaps(NeededPort other) {
         return address.getPort() == other.address.getPort()
@@ -71,7 +72,7 @@ public record NeededPort(String name, InetSocketAddress address) {
         config.ensemble()
                 .ifPresent(member -> {
                     for (Member.Endpoint own : member.self().endpoints()) {
-                        ports.add(serverPort("the quorum port", own.quorumAddress(), member));
+                        ports.add(serverPort(QUORUM, own.quorumAddress(), member));
                         ports.add(serverPort("the election port", own.electionAddress(), member));
                     }
                 });

@@ -165,7 +165,11 @@ public final class StartTrial {
             if (needed.stream()
                     .filter(same -> same.name().equals(port.name()))
                     .noneMatch(NeededPort::isOnThisMachine)) {
-                throw new IOException(port + " is not an address of this machine");
+                String hint =
+                        port.name().equals(NeededPort.QUORUM)
+                                ? ": check the number in myid, and the server line with that number"
+                                : "";
+                throw new IOException(port + " is not an address of this machine" + hint);
             }
         }
     }
