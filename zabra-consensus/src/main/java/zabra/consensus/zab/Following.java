@@ -302,6 +302,8 @@ final class Following implements Phase {
     public void time() {
         if (member.isOver(hearing.deadline(LearningStage.SERVING, null))) {
             fail(" was silent for too long, in state " + LearningStage.SERVING);
+        } else if (watch.isLinkDead()) {
+            fail(" answers on the election connection, but its link carries nothing");
         } else {
             watch.check();
         }

@@ -18,6 +18,9 @@ final class LeaderWatch {
     /** A leader that is busy, or sends but does not hear a quorum, gets this many timeouts. */
     private static final int UNCONFIRMED_TIMEOUTS = 4;
 
+    /** Shorter than the longest session timeout, and as long as the usual syncLimit or longer. */
+    private static final int DEAD_LINK_TICKS = 10;
+
     /** What another voter has said counts for this many heartbeats. */
     private static final int REPORT_HEARTBEATS = 3;
 
@@ -123,6 +126,15 @@ final class LeaderWatch {
     /** Whether the leader has lately used the election connection. */
     boolean isLinkDelayed() {
         return pace.running() < delayedUntil;
+    }
+
+    /**
+     * Whether the link has carried nothing for long, although the leader answers on the election
+     * connection. Reads go on meanwhile, so no client would leave this server for its writes.
+     */
+    boolean isLinkDead() {
+        long limit = (long) DEAD_LINK_TICKS * member.options().timing().tickMillis();
+        return isLinkDelayed() && pace.running() - heardAt >= limit;
     }
 
     private void renew(long repliedAt, int ageMillis) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.consensus.zab.Recorder.RecordedLink;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.Commit;
@@ -64,6 +65,32 @@ final class SilentLeaderTest {
     private void connectToNextLeader() {
         link = follower.follow(2, 3);
         follower.forget();
+    }
+
+    @Test
+    void aDeadLinkIsGivenUpLongBeforeAHighSyncLimit() {
+        ZabOptions.Timing patient = new ZabOptions.Timing(Recorder.TICK, 30, 30, 200, TIMEOUT);
+        Recorder learner =
+                new Recorder(
+                        1,
+                        new ZabState(z(1, 2), z(1, 2), 1, 1),
+                        usual ->
+                                new ZabOptions(
+                                        1,
+                                        usual.membership(),
+                                        usual.reconfig(),
+                                        patient,
+                                        usual.sync(),
+                                        usual.lastCounter(),
+                                        usual.preference()));
+        learner.serve(new Heartbeats(HEARTBEAT));
+        long start = learner.now();
+        for (long round = 1; learner.zab.role() == Role.FOLLOWING; round++) {
+            learner.zab.onLeaseMessage(3, new LeaseMessage.Ping(2, round));
+            learner.zab.onLeaseMessage(3, new LeaseMessage.Lease(2, round, 0));
+            learner.passStepwise(HEARTBEAT);
+        }
+        assertThat(learner.now() - start).isEqualTo(10L * Recorder.TICK);
     }
 
     @Test
