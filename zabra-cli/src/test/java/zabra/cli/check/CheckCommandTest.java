@@ -100,7 +100,7 @@ class CheckCommandTest {
         assertThat(out.toString())
                 .contains("ok        The configuration is good: a standalone server")
                 .contains("ok        Zabra opens it: 24 znodes and 0 sessions, up to")
-                .contains("-> You can migrate without a change. To have such containers deleted")
+                .contains("-> This key needs no change for the migration. To have such")
                 .endsWith("No blocking problems.\n");
         assertThat(files(data)).isEqualTo(before);
     }

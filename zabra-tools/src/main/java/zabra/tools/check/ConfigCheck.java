@@ -22,7 +22,7 @@ import zabra.server.data.OwnerProcess;
 final class ConfigCheck {
     private static final String TOLERANT = "config.strict=false";
 
-    private static final String HARMLESS = "You can migrate without a change. ";
+    private static final String HARMLESS = "This key needs no change for the migration. ";
 
     /** Leaves time to renew a certificate by hand. */
     private static final Duration SOON = Duration.ofDays(21);
