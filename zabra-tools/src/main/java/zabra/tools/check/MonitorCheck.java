@@ -16,8 +16,6 @@ import zabra.server.data.OwnerProcess;
  * that for the log's files.
  */
 record MonitorCheck(Map<String, String> environment, CheckReport report) {
-    static final String HEADING = "your monitors";
-
     /** Flags that open a port or write a file for somebody outside. The group identifies them. */
     private static final Pattern FLAG =
             Pattern.compile(
@@ -34,10 +32,7 @@ record MonitorCheck(Map<String, String> environment, CheckReport report) {
                 .collect(Collectors.joining(" "));
     }
 
-    /**
-     * @param versions of the ZooKeeper servers that have answered
-     */
-    void check(LoadedConfig loaded, Optional<OwnerProcess> zooKeeper, List<String> versions) {
+    void check(LoadedConfig loaded, Optional<OwnerProcess> zooKeeper) {
         // The drop-in image opens the admin server with this variable.
         if (hidesAdminServer(loaded) && !environment.containsKey("ZABRA_DEFAULT_ADMIN_ADDRESS")) {
             report.add(
@@ -49,12 +44,22 @@ record MonitorCheck(Map<String, String> environment, CheckReport report) {
         report.add(
                 FindingKind.MONITOR_DIFFERENCES.found(
                         "Zabra lacks the metrics of ZooKeeper's queues and caches, and words many"
-                            + " log messages differently. Its followers keep the quorum port open,"
-                            + " and it writes no heap dump."
-                                + (versions.stream().anyMatch(one -> one.startsWith("3.5."))
-                                        ? " The average latency has decimals, as since ZooKeeper"
-                                                + " 3.6."
-                                        : "")));
+                                + " log messages differently. Its followers keep the quorum port"
+                                + " open, and it writes no heap dump."));
+    }
+
+    /**
+     * @param versions of the ZooKeeper servers that have answered
+     */
+    void checkVersions(List<String> versions) {
+        if (versions.stream().anyMatch(one -> one.startsWith("3.5."))) {
+            report.add(
+                    FindingKind.MONITOR_DIFFERENCES.found(
+                            "ZooKeeper 3.5 gives the average latency as a whole number. Zabra gives"
+                                    + " it with decimals, as ZooKeeper does since 3.6.",
+                            "Update each monitor that reads stat, srvr or mntr, and does not"
+                                    + " support ZooKeeper 3.6. No setting changes this."));
+        }
     }
 
     /** Whether the admin server listens on the loopback address without being told so. */

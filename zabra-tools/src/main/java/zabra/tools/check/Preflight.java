@@ -82,6 +82,12 @@ public final class Preflight {
                             occupant.isPresent() || wait.isPositive(),
                             report.about(file));
             PortCheck.check(config, occupant, wait.isPositive(), report.about(file));
+            Optional<OwnerProcess> zooKeeper = occupant.filter(OwnerProcess::isZooKeeper);
+            CheckReport ofMonitors = report.about("your monitors");
+            new LogCheck(file, log, System.getenv(), ofMonitors)
+                    .check(zooKeeper.map(OwnerProcess::writtenFiles).orElse(List.of()));
+            MonitorCheck monitors = new MonitorCheck(System.getenv(), ofMonitors);
+            monitors.check(loaded.get(), zooKeeper);
             new DirectoryCheck(dirs, Optional.of(config), occupant, report).check();
             EnsembleCheck servers =
                     new EnsembleCheck(
@@ -105,11 +111,7 @@ public final class Preflight {
                                         LocalTarget.ifRunning(own)));
             }
             HostNameCheck.check(loaded.get(), servers.zooKeeperVersions(), report.about(file));
-            Optional<OwnerProcess> zooKeeper = occupant.filter(OwnerProcess::isZooKeeper);
-            new LogCheck(file, log, System.getenv(), report.about(MonitorCheck.HEADING))
-                    .check(zooKeeper.map(OwnerProcess::writtenFiles).orElse(List.of()));
-            new MonitorCheck(System.getenv(), report.about(MonitorCheck.HEADING))
-                    .check(loaded.get(), zooKeeper, servers.zooKeeperVersions());
+            monitors.checkVersions(servers.zooKeeperVersions());
             servers.progress(report);
             if (servers.isMigrated() && zooKeeper.isEmpty()) {
                 report.beQuiet();

@@ -24,11 +24,11 @@ final class MonitorCheckTest {
         Path file =
                 Files.write(directory.resolve("zoo.cfg"), List.of("dataDir=" + directory, line));
         CheckReport report = new CheckReport();
-        new MonitorCheck(environment, report)
-                .check(
-                        ConfigReader.ofThisProcess().read(file, List.of()),
-                        Optional.of(new OwnerProcess(1, List.of(arguments))),
-                        List.of(version));
+        MonitorCheck check = new MonitorCheck(environment, report);
+        check.check(
+                ConfigReader.ofThisProcess().read(file, List.of()),
+                Optional.of(new OwnerProcess(1, List.of(arguments))));
+        check.checkVersions(List.of(version));
         assertThat(report.passed()).isTrue();
         return report.json();
     }
