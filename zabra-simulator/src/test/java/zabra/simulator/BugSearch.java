@@ -13,6 +13,9 @@ import zabra.simulator.machine.Tampering;
 /** Looks for a planted bug in so many seeds from {@code first} on, if they are {@code relevant}. */
 record BugSearch(
         Tampering bug, int servers, long first, int seeds, Predicate<Simulation> relevant) {
+    /** The canary sees less than the rules do, so it may need more seeds. */
+    private static final int CANARY_SEEDS_MIN = 30;
+
     BugSearch(Tampering bug, int servers, int seeds, Predicate<Simulation> relevant) {
         this(bug, servers, 1, seeds, relevant);
     }
@@ -31,18 +34,21 @@ record BugSearch(
      * count, and does not end the search: which one comes first changes with every new fault.
      */
     BugSearch by(String... rules) {
-        search(false, rules);
+        search(false, seeds, rules);
         return this;
     }
 
     /** The same, but the canary is the only judge. */
     void byTheCanary(Guarantee... guarantees) {
-        search(true, Stream.of(guarantees).map(Guarantee::text).toArray(String[]::new));
+        search(
+                true,
+                Math.max(seeds, CANARY_SEEDS_MIN),
+                Stream.of(guarantees).map(Guarantee::text).toArray(String[]::new));
     }
 
-    private void search(boolean canary, String... rules) {
+    private void search(boolean canary, int count, String... rules) {
         Map<Long, String> others = new TreeMap<>();
-        for (long seed = first; seed < first + seeds; seed++) {
+        for (long seed = first; seed < first + count; seed++) {
             SimulationOptions options =
                     SimulationOptions.of(seed)
                             .withServers(servers)
@@ -63,6 +69,6 @@ record BugSearch(
                 tampered.forgetLinks();
             }
         }
-        fail("None of %d seeds breaks %s. Other broken rules: %s", seeds, List.of(rules), others);
+        fail("None of %d seeds breaks %s. Other broken rules: %s", count, List.of(rules), others);
     }
 }

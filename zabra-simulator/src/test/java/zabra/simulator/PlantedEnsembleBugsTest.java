@@ -37,9 +37,7 @@ class PlantedEnsembleBugsTest {
 
     @Test
     void aLeaderThatCommitsWithoutAQuorumIsFound() {
-        found(TamperedLinks.committingEarly(_ -> true), 10)
-                .by("history stays")
-                .byTheCanary(Guarantee.WRITE_KEPT);
+        found(TamperedLinks.committingEarly(_ -> true), 10).by("history stays");
     }
 
     @Test
@@ -66,36 +64,44 @@ class PlantedEnsembleBugsTest {
 
     @Test
     void aCommittedRequestThatIsSubmittedToTheNextLeaderIsFound() {
-        Tampering repeating =
-                new TamperedLinks() {
-                    private QuorumMessage last;
+        found(repeating(), 10).by("a request is one transaction at most");
+    }
 
-                    @Override
-                    public MachineOptions options(MachineOptions drawn) {
-                        last = null;
-                        return drawn;
-                    }
+    /** These bugs reach a client only in some seeds. */
+    @Tag("soak")
+    @Test
+    void theCanaryFindsEarlyCommitsAndRepeatedRequests() {
+        found(TamperedLinks.committingEarly(_ -> true), 100).byTheCanary(Guarantee.WRITE_KEPT);
+        found(repeating(), 100).byTheCanary(Guarantee.WRITE_ONCE);
+    }
 
-                    @Override
-                    void sending(Tampered link, QuorumMessage message) {
-                        link.pass(message);
-                        if (message instanceof QuorumMessage.Request request
-                                && request.opCode() == OpCode.SET_DATA.code()) {
-                            last = request;
-                        }
-                    }
+    private static Tampering repeating() {
+        return new TamperedLinks() {
+            private QuorumMessage last;
 
-                    @Override
-                    void receiving(Tampered link, List<QuorumMessage> messages) {
-                        if (last != null && messages.contains(new QuorumMessage.UpToDate())) {
-                            link.pass(last);
-                        }
-                        link.hear(messages);
-                    }
-                };
-        found(repeating, 10)
-                .by("a request is one transaction at most")
-                .byTheCanary(Guarantee.WRITE_ONCE);
+            @Override
+            public MachineOptions options(MachineOptions drawn) {
+                last = null;
+                return drawn;
+            }
+
+            @Override
+            void sending(Tampered link, QuorumMessage message) {
+                link.pass(message);
+                if (message instanceof QuorumMessage.Request request
+                        && request.opCode() == OpCode.SET_DATA.code()) {
+                    last = request;
+                }
+            }
+
+            @Override
+            void receiving(Tampered link, List<QuorumMessage> messages) {
+                if (last != null && messages.contains(new QuorumMessage.UpToDate())) {
+                    link.pass(last);
+                }
+                link.hear(messages);
+            }
+        };
     }
 
     @Test

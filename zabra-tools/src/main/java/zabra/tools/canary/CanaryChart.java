@@ -46,7 +46,13 @@ final class CanaryChart {
     }
 
     private String draw() {
-        String title = CanaryText.duration(run.durationMillis()) + ". " + CanaryText.verdict(run);
+        String day = new Dates(DateTimeFormatter.ISO_LOCAL_DATE).text(run.time());
+        String title =
+                "%s from %s. %s"
+                        .formatted(
+                                CanaryText.duration(run.durationMillis()),
+                                day,
+                                CanaryText.verdict(run));
         text(LEFT, 30, "font-size=\"16\" font-weight=\"bold\"", title);
         text(LEFT, y - 10, "font-weight=\"bold\"", "times without writes");
         run.places().forEach(this::row);
