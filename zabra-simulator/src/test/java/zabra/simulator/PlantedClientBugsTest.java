@@ -104,7 +104,9 @@ class PlantedClientBugsTest {
                             Set<String> own = new TreeSet<>();
                             return frame -> {
                                 String text =
-                                        new String(frame.array(), StandardCharsets.ISO_8859_1);
+                                        StandardCharsets.ISO_8859_1
+                                                .decode(frame.slice(0, frame.limit()))
+                                                .toString();
                                 for (MatchResult name : ticket.matcher(text).results().toList()) {
                                     if (text.charAt(name.start() - 1) == '/') {
                                         own.add(name.group());
