@@ -210,7 +210,8 @@ public final class CanaryCommand extends Subcommand {
                 break;
             }
             if (isNew && !isStarting && now.ensemble().writes() == 0) {
-                return Optional.of("no server has acknowledged a write. Check --server and --tls");
+                return Optional.of(
+                        "no server has acknowledged a write. Check --server, --tls and the login");
             }
             synchronized (this) {
                 report.progress(CanaryText.progress(now));

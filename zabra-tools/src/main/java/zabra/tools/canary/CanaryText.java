@@ -117,10 +117,16 @@ public final class CanaryText {
                                                 + duration(run.pausedMillis())
                                                 + "."));
         lines.addAll(List.of("", guarantees(run), "", places(run), ""));
-        lines.add(BenchReport.latency("writes", run.requests().writes().summary()));
-        lines.add(BenchReport.latency("reads", run.requests().reads().summary()));
+        lines.add(latency("writes", run.requests().writes()));
+        lines.add(latency("reads", run.requests().reads()));
         lines.addAll(List.of("", verdict(run)));
         return String.join("\n", lines);
+    }
+
+    private static String latency(String name, Summary.Latency latency) {
+        return latency.summary().operations() == 0
+                ? "  %-10s  no latency was measured".formatted(name)
+                : BenchReport.latency(name, latency.summary());
     }
 
     private static String guarantees(Summary run) {
