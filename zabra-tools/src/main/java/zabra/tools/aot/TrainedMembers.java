@@ -21,7 +21,7 @@ public final class TrainedMembers {
     /** The system property that names their configurations. */
     private static final String FILES = "zabra.aot.members";
 
-    /** The system property that is true if a training has started this process. */
+    /** The system property with the process id of the training that has started this one. */
     static final String TRAINER = "zabra.aot.trainer";
 
     private static final String SEPARATOR = ",";
@@ -33,11 +33,11 @@ public final class TrainedMembers {
 
     /** Does nothing in a real server. A temporary server ends if its training is killed. */
     public static void startIfAsked() throws IOException {
-        if (Boolean.getBoolean(TRAINER)) {
-            ProcessHandle.current()
-                    .parent()
-                    .ifPresent(trainer ->
-                            trainer.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
+        Long trainer = Long.getLong(TRAINER);
+        if (trainer != null) {
+            // The training may have been killed already, while this process started.
+            Runnable end = () -> Runtime.getRuntime().halt(1);
+            ProcessHandle.of(trainer).ifPresentOrElse(alive -> alive.onExit().thenRun(end), end);
         }
         String files = System.getProperty(FILES);
         if (files != null) {

@@ -80,7 +80,8 @@ final class TrainingServer implements AutoCloseable {
     static boolean startsJvm(Path launcher, Path directory, List<String> flags)
             throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(flags);
-        all.add("-version");
+        // With -version, Java would ignore the class path, which stands after these flags.
+        all.add("--dry-run");
         ProcessBuilder builder = command(launcher, directory, all);
         return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0;
     }
@@ -103,7 +104,8 @@ final class TrainingServer implements AutoCloseable {
         environment.keySet().removeIf(name -> !name.matches("PATH|LANG|LC_.*|LD_LIBRARY_PATH"));
         environment.put("ZABRA_NO_BUILD", "yes");
         environment.put("ZK_SERVER_HEAP", "512");
-        environment.put("JVMFLAGS", "-D" + TrainedMembers.TRAINER + "=true");
+        environment.put(
+                "JVMFLAGS", "-D" + TrainedMembers.TRAINER + "=" + ProcessHandle.current().pid());
         environment.put("SERVER_JVMFLAGS", String.join(" ", flags));
     }
 

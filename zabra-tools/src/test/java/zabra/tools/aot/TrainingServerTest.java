@@ -48,7 +48,7 @@ class TrainingServerTest {
         assertThat(environment)
                 .containsOnly(
                         entry("SERVER_JVMFLAGS", "-XX:A -XX:B"),
-                        entry("JVMFLAGS", "-Dzabra.aot.trainer=true"),
+                        entry("JVMFLAGS", "-Dzabra.aot.trainer=" + ProcessHandle.current().pid()),
                         entry("ZK_SERVER_HEAP", "512"),
                         entry("PATH", "/bin"),
                         entry("ZABRA_NO_BUILD", "yes"));
