@@ -86,7 +86,24 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                         .allMatch(one ->
                                 one.hasAnswered()
                                         ? !one.serves()
-                                        : one.mode() == Mode.SILENT && (hasQuorum() || allIdle));
+                                        : one.mode() == Mode.SILENT
+                                                && (hasQuorum()
+                                                        || (allIdle && !mayServeUnseen(one))));
+    }
+
+    /** The hidden servers may be a quorum that neither we nor the answering servers reach. */
+    private boolean mayServeUnseen(MemberStatus server) {
+        Set<Long> hidden = new TreeSet<>();
+        servers.stream().filter(QuorumFindings::isHidden).forEach(one -> hidden.add(one.sid()));
+        return isHidden(server)
+                && members.map(all -> all.quorums().containsQuorum(hidden)).orElse(true);
+    }
+
+    /** Whether a server has not answered, and nothing shows that it is stopped or frozen. */
+    private static boolean isHidden(MemberStatus server) {
+        return !server.hasAnswered()
+                && server.obstacle() != MemberStatus.Obstacle.PORT_CLOSED
+                && server.obstacle() != MemberStatus.Obstacle.SILENCE;
     }
 
     /** A write that the leader has just committed refutes that requests fail. */

@@ -250,6 +250,27 @@ final class AssessmentTest {
         assertThat(stops()).containsOnly("unknown");
     }
 
+    /** Servers 2 and 3 may serve each other's quorum behind a partition or a limit. */
+    @ParameterizedTest
+    @CsvSource({
+        "UNREACHABLE, UNREACHABLE, no",
+        "HANGS_UP, WRONG_CERTIFICATE, no",
+        "UNREACHABLE, PORT_CLOSED, yes",
+        "SILENCE, SILENCE, yes"
+    })
+    void aServerWithoutALeaderDoesNotShowThatSilentServersAreIdle(
+            MemberStatus.Obstacle second, MemberStatus.Obstacle third, String answer) {
+        server(1).role = "looking";
+        List<MemberStatus> answers =
+                List.of(
+                        status(1),
+                        MemberStatus.of(2, "h2", Mode.SILENT, "").with(second),
+                        MemberStatus.of(3, "h3", Mode.SILENT, "").with(third));
+        assertThat(Assessment.of(Optional.of(Membership.parse(lines)), answers, Set.of()).servers())
+                .map(one -> one.stop().mayStop())
+                .containsExactly("yes", answer, answer);
+    }
+
     @Test
     void lateIsNotDown() {
         for (long sid : List.of(3L, 2L, 1L)) {
