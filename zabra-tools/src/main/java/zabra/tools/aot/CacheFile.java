@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * A cache, whose name says what it fits. {@code bin/zabra} chooses the name: a checksum of the jars
@@ -15,6 +16,9 @@ import java.util.function.Predicate;
  * zabra-12-34_-UseCompressedOops.jsa}.
  */
 public record CacheFile(Path path) {
+    /** Users may keep their own archives in the same directory. */
+    private static final Pattern OURS = Pattern.compile("zabra-\\d+(-\\d+)?(_.+)?\\.(aot|jsa)");
+
     /** Whether it is an AOT cache. The other kind is a class archive, which fits more flags. */
     boolean isLinked() {
         return name().endsWith(".aot");
@@ -53,7 +57,10 @@ public record CacheFile(Path path) {
                 Files.newDirectoryStream(path.getParent(), "zabra-*.{aot,jsa}{,.log}")) {
             for (Path each : all) {
                 String name = each.getFileName().toString().replaceFirst("\\.log$", "");
-                if (!name.equals(name()) && chosen.test(name) && !running.contains(name)) {
+                if (OURS.matcher(name).matches()
+                        && !name.equals(name())
+                        && chosen.test(name)
+                        && !running.contains(name)) {
                     Files.deleteIfExists(each);
                 }
             }

@@ -50,6 +50,15 @@ final class CacheFileTest {
         assertThat(directory.toFile().list()).containsExactlyInAnyOrderElementsOf(lasting);
     }
 
+    @Test
+    void anArchiveOfTheUserStays() throws IOException {
+        Path own = Files.createFile(directory.resolve("zabra-server.jsa"));
+        CacheFile cache = new CacheFile(directory.resolve(NEW));
+        cache.removeOutdated();
+        cache.removeUnused();
+        assertThat(own).exists();
+    }
+
     /** Only Linux shows the command lines. */
     @Test
     void theCacheOfARunningServerStays() throws Exception {
