@@ -316,10 +316,21 @@ final class LauncherTest {
         assertThat(server()).as("another Java").contains("-Dzabra.aot.missing=true");
     }
 
+    /** The owner of a link could change it after the launcher has looked at the directory. */
+    @Test
+    void theJvmGetsAPrivateCacheWithoutLinks() throws Exception {
+        environment.put("XDG_CACHE_HOME", directory.toString());
+        Path real = Files.createDirectory(directory.toRealPath().resolve("real"));
+        Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rwx------"));
+        Files.createSymbolicLink(directory.resolve("zabra"), real);
+        Path cache = Files.createFile(real.resolve(wanted(server()).getFileName()));
+        assertThat(server()).contains("-XX:SharedArchiveFile=" + cache);
+    }
+
     @Test
     void aPrivateCacheIsUsedOnlyIfNobodyElseCanWriteItsDirectory() throws Exception {
         environment.put("HOME", directory.toString());
-        Path own = Files.createDirectories(directory.resolve(".cache/zabra"));
+        Path own = Files.createDirectories(directory.toRealPath().resolve(".cache/zabra"));
         Path cache = Files.createFile(own.resolve(wanted(server()).getFileName()));
         for (String mode : List.of("rwxr-xr-x", "rwxrwxr-x", "rwxr-xrwx")) {
             Files.setPosixFilePermissions(own, PosixFilePermissions.fromString(mode));
