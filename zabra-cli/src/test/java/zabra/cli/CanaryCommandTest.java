@@ -30,6 +30,7 @@ import zabra.client.ZabraClient;
 import zabra.fixtures.OwnPorts;
 import zabra.json.JsonReader;
 import zabra.protocol.Acl;
+import zabra.protocol.Id;
 import zabra.server.ZabraServer;
 import zabra.tools.canary.CanaryRun;
 import zabra.tools.canary.StateFile;
@@ -38,6 +39,8 @@ import zabra.tools.connect.Connector;
 @Tag("slow")
 @Timeout(120)
 final class CanaryCommandTest {
+    private static final List<Acl> WRITE_ONLY = List.of(new Acl(Acl.WRITE, Id.ANYONE));
+
     @TempDir Path home;
     private ZabraServer server;
 
@@ -129,6 +132,18 @@ final class CanaryCommandTest {
         }
         Run run = Run.of(line("--path=/locked/canary"));
         assertThat(run.err()).contains("refuses create of /locked/canary: NOAUTH");
+        assertThat(run.code()).isOne();
+    }
+
+    @Test
+    void aRefusalThatLeavesAGuaranteeUncheckedFailsTheRun() throws Exception {
+        assertThat(once("--rate=200").code()).isZero();
+        try (ZabraClient client = ZabraClient.to(address(server)).connect()) {
+            String znode = client.children("/zabra-canary").await().names().getFirst();
+            client.setAcl("/zabra-canary/" + znode, WRITE_ONLY, ZabraClient.ANY_VERSION).await();
+        }
+        Run run = once("--rate=200");
+        assertThat(run.out()).contains("NOAUTH", "The check is incomplete: a server has refused");
         assertThat(run.code()).isOne();
     }
 

@@ -66,6 +66,11 @@ final class AbsenceCheck {
         }
     }
 
+    /** Whether the answers so far allow a decision. */
+    boolean canDecide() {
+        return ancestor != null;
+    }
+
     /** Decides with the answers that have come. */
     void conclude() {
         if (ancestor == null) {

@@ -136,7 +136,7 @@ public final class Canary {
     }
 
     public Summary summary() {
-        return tally.summary(verdict, outages, checker.lastWrites());
+        return tally.summary(verdict, outages, checker);
     }
 
     public Timeline timeline() {
@@ -386,7 +386,7 @@ public final class Canary {
         if (!hasWritten && LASTING.contains(answer.code())) {
             fail(message);
         } else {
-            tally.notice(message);
+            tally.refusal(message);
         }
     }
 

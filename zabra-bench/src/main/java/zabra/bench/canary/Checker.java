@@ -156,6 +156,11 @@ final class Checker {
         }
     }
 
+    /** Whether the znode is gone, and no server has told why. */
+    boolean missesZnode() {
+        return absence != null && !absence.canDecide();
+    }
+
     boolean hasTicket(int session) {
         return lock.hasTicket(session);
     }

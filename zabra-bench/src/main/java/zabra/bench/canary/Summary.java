@@ -1,6 +1,7 @@
 package zabra.bench.canary;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import zabra.bench.load.LatencySummary;
 
@@ -19,7 +20,7 @@ public record Summary(
         long durationMillis,
         long pausedMillis,
         Requests requests,
-        long notices,
+        Disturbances disturbances,
         List<Checked> guarantees,
         Place ensemble,
         Place application,
@@ -28,6 +29,14 @@ public record Summary(
 
     /** The outcome of an unanswered request is unknown. */
     public record Requests(long sent, long unanswered, Latency writes, Latency reads) {}
+
+    /**
+     * What has kept the canary from its work.
+     *
+     * @param refusals the notices about refused requests
+     * @param missesZnode whether the znode is gone, and no server has told why
+     */
+    public record Disturbances(long notices, long refusals, boolean missesZnode) {}
 
     /** How often a guarantee was checked, and how often it was broken. */
     public record Checked(Guarantee guarantee, long checks, long broken) {}
@@ -63,6 +72,21 @@ public record Summary(
 
     public boolean isBroken() {
         return guarantees.stream().anyMatch(each -> each.broken() > 0);
+    }
+
+    /** Why the check is incomplete, if it is. */
+    public Optional<String> gap() {
+        if (!uncheckedServers().isEmpty()) {
+            return Optional.of(
+                    "no write was acknowledged at " + String.join(", ", uncheckedServers()));
+        }
+        if (disturbances.missesZnode()) {
+            return Optional.of("the canary's znode is gone, and the reason is unknown");
+        }
+        return disturbances.refusals() > 0
+                        && guarantees.stream().anyMatch(each -> each.checks() == 0)
+                ? Optional.of("a server has refused requests, and a guarantee is unchecked")
+                : Optional.empty();
     }
 
     /** The servers about which the run says nothing, because they acknowledged no write. */

@@ -30,6 +30,7 @@ final class Tally {
 
     private long requests;
     private long unanswered;
+    private long refusals;
     private long notices;
 
     Tally(AwakeClock clock, Timeline timeline, Consumer<Event> events) {
@@ -54,7 +55,8 @@ final class Tally {
         }
     }
 
-    void notice(String message) {
+    void refusal(String message) {
+        refusals++;
         report(new Event.Notice(clock.wallMillis(), message));
     }
 
@@ -76,13 +78,13 @@ final class Tally {
         }
     }
 
-    Summary summary(Verdict verdict, Outages outages, List<Write> lastWrites) {
+    Summary summary(Verdict verdict, Outages outages, Checker checker) {
         return new Summary(
                 startMillis,
                 clock.elapsedMicros() / 1_000,
                 clock.pausedMicros() / 1_000,
                 new Summary.Requests(requests, unanswered, latency(writes), latency(reads)),
-                notices,
+                new Summary.Disturbances(notices, refusals, checker.missesZnode()),
                 Stream.of(Guarantee.values())
                         .map(each ->
                                 new Summary.Checked(
@@ -91,7 +93,7 @@ final class Tally {
                 outages.ensemble.summary(),
                 outages.application.summary(),
                 outages.servers.stream().map(Outages.Place::summary).toList(),
-                lastWrites);
+                checker.lastWrites());
     }
 
     private static Summary.Latency latency(Histogram nanos) {

@@ -129,7 +129,8 @@ final class ValueCheck {
             verdict.check(
                     Guarantee.WRITE_ONCE,
                     first.version() == value.version(),
-                    "The canary sent this data once, but two versions have it.",
+                    "The canary sent this data once, but two versions have it. If an import or an"
+                        + " undo has just written the znode back, the servers are not to blame.",
                     first,
                     value);
         }

@@ -224,6 +224,16 @@ final class CheckerTest {
     }
 
     @Test
+    void aMissingZnodeStaysOpenUntilAServerShowsItsParent() {
+        Reply none = failure(ErrorCode.NONODE);
+        assertThat(checker.missesZnode()).isFalse();
+        fine(1, SET_GET, none, none);
+        assertThat(checker.missesZnode()).isTrue();
+        fine(1, 0, none, none, parent(0));
+        assertThat(checker.missesZnode()).isFalse();
+    }
+
+    @Test
     void aWriteFromBeforeTheDeleteShowsNoSecondEnsemble() {
         Checker.Round slow = checker.begin(2, GET_SET);
         fine(1, SET_GET, failure(ErrorCode.NONODE), failure(ErrorCode.NONODE));

@@ -47,7 +47,7 @@ import zabra.tools.metrics.MetricsPort;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no guarantee was broken",
-            "1:it failed, or a server acknowledged no write",
+            "1:it failed, or its check is incomplete",
             "2:wrong arguments",
             "3:a guarantee was broken"
         },
@@ -194,7 +194,7 @@ public final class CanaryCommand extends Subcommand {
             report.result(() -> CanaryJson.of(summary), () -> "\n" + CanaryText.of(summary));
         }
         failure.ifPresent(reason -> fail("zabra: ", Failure.failed(reason), FAILED));
-        boolean isComplete = draw(run) && failure.isEmpty() && summary.uncheckedServers().isEmpty();
+        boolean isComplete = draw(run) && failure.isEmpty() && summary.gap().isEmpty();
         return summary.isBroken() ? BROKEN : isComplete ? 0 : FAILED;
     }
 

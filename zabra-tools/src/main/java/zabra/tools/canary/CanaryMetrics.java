@@ -34,7 +34,10 @@ public final class CanaryMetrics {
                 "unanswered_total",
                 "Requests with an unknown outcome.",
                 run.requests().unanswered());
-        single("notices_total", "Refused requests, and changes by others.", run.notices());
+        single(
+                "notices_total",
+                "Refused requests, and changes by others.",
+                run.disturbances().notices());
         single("paused_seconds_total", "Pauses of the canary.", run.pausedMillis() / 1e3);
         histogram("write_seconds", "Latency of writes.", run.requests().writes());
         histogram("read_seconds", "Latency of reads.", run.requests().reads());

@@ -169,13 +169,12 @@ public final class CanaryText {
         if (run.isBroken()) {
             return "The servers have broken a guarantee.";
         }
-        if (!run.uncheckedServers().isEmpty()) {
-            return Printable.line(
-                    "The check is incomplete: no write was acknowledged at "
-                            + String.join(", ", run.uncheckedServers())
-                            + ".");
+        if (run.gap().isPresent()) {
+            return Printable.line("The check is incomplete: " + run.gap().get() + ".");
         }
         return "No guarantee was broken."
-                + (run.notices() == 0 ? "" : " But the canary was disturbed: see its messages.");
+                + (run.disturbances().notices() == 0
+                        ? ""
+                        : " But the canary was disturbed: see its messages.");
     }
 }
