@@ -21,6 +21,9 @@ final class LeaderWatch {
     /** Shorter than the longest session timeout, and as long as the usual syncLimit or longer. */
     private static final int DEAD_LINK_TICKS = 10;
 
+    /** With a short tick, TCP still gets this long to repeat lost packets. */
+    private static final int DEAD_LINK_MILLIS_MIN = 4_000;
+
     /** What another voter has said counts for this many heartbeats. */
     private static final int REPORT_HEARTBEATS = 3;
 
@@ -134,7 +137,7 @@ final class LeaderWatch {
      */
     boolean isLinkDead() {
         long limit = (long) DEAD_LINK_TICKS * member.options().timing().tickMillis();
-        return isLinkDelayed() && pace.running() - heardAt >= limit;
+        return isLinkDelayed() && pace.running() - heardAt >= Math.max(limit, DEAD_LINK_MILLIS_MIN);
     }
 
     private void renew(long repliedAt, int ageMillis) {
