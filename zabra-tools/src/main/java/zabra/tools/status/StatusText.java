@@ -41,13 +41,20 @@ public final class StatusText {
                             server.mode()
                                     + (server.member().orElse(true) ? "" : ", no member")
                                     + (behind == 0 ? "" : ", " + behind + " behind"),
-                            mayStop(server.stop())));
+                            mayStop(server.stop(), assessment.findings())));
         }
         lines.addAll(servers.lines());
         return String.join("\n", lines);
     }
 
-    private static String mayStop(Assessment.Stop stop) {
+    /** A stop needs newer evidence than the findings, so no finding may explain an "unknown". */
+    private static String mayStop(Assessment.Stop stop, List<Assessment.Line> shown) {
+        if (stop.mayStop().equals(StopVerdict.Answer.UNKNOWN.word())
+                && shown.stream()
+                        .map(Assessment.Line::id)
+                        .noneMatch(stop.stopFindings()::contains)) {
+            return stop.mayStop() + " " + stop.stopFindings();
+        }
         boolean outage =
                 stop.mayStop().equals(StopVerdict.Answer.YES.word())
                         && !stop.stopFindings().isEmpty();
