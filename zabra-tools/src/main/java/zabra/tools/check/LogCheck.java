@@ -66,17 +66,22 @@ record LogCheck(Path config, ServerLog log, Map<String, String> environment, Che
                                 "To keep that log, set ZOO_LOG_DIR="
                                         + file.getParent()
                                         + " and ZOO_LOG_FILE="
-                                        + name(file))
+                                        + name(file)
+                                        + WHERE)
                         .orElse(
-                                "To keep a log file, set ZOO_LOG_DIR to its directory, and"
-                                        + " ZOO_LOG_FILE to its name, such as zookeeper.log,");
+                                environment.containsKey("ZOO_LOG_DIR")
+                                                && environment.containsKey("ZOO_LOG_FILE")
+                                        ? "If you collect that log, you need no change."
+                                        : "To keep a log file, set ZOO_LOG_DIR to its directory,"
+                                                + " and ZOO_LOG_FILE to its name, such as"
+                                                + " zookeeper.log,"
+                                                + WHERE);
         report.add(
                 FindingKind.MONITOR_LOG_FILE.found(
                         String.join(" ", text),
                         settings
-                                + WHERE
-                                + " For another level or pattern, or for more files, put a"
-                                + " logback.xml beside zoo.cfg."));
+                                + " For another level or pattern, or for a separate audit log, put"
+                                + " a logback.xml beside zoo.cfg."));
     }
 
     private List<String> log4jFiles() {

@@ -51,6 +51,10 @@ final class LogCheckTest {
         assertThat(check(logTo("zabra.log")))
                 .contains("Zabra does not read " + log4j + " and /etc/own.properties.")
                 .contains("Zabra logs to " + directory.resolve("zabra.log"), "ZOO_LOG_FILE");
+        environment.put("ZOO_LOG_FILE", "zookeeper.log");
+        assertThat(check(logTo("zookeeper.log")))
+                .contains("you need no change", "logback.xml")
+                .doesNotContain("ZOO_LOG_FILE");
         assertThat(check(withLogback())).contains(NOTHING);
     }
 
