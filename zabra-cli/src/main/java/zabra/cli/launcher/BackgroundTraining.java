@@ -184,7 +184,8 @@ final class BackgroundTraining {
         }
         process = command(target).start();
         log().info(
-                        "Making the AOT cache in the background, so that later starts are faster."
+                        "No AOT cache fits this Zabra, this Java and these JVM flags. Making the"
+                                + " AOT cache in the background, so that later starts are faster."
                                 + " ZABRA_NO_AOT=1 prevents this");
         return process;
     }
