@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,8 @@ final class CanaryCommandTest {
             client.create("/locked", null, CreateMode.PERSISTENT, Acl.READABLE).await();
         }
         Run run = Run.of(line("--path=/locked/canary"));
-        assertThat(run.err()).contains("refuses create of /locked/canary: NOAUTH");
+        assertThat(run.err())
+                .contains("refuses create of /locked/canary: NOAUTH", "all permissions");
         assertThat(run.code()).isOne();
     }
 
@@ -142,8 +144,11 @@ final class CanaryCommandTest {
             String znode = client.children("/zabra-canary").await().names().getFirst();
             client.setAcl("/zabra-canary/" + znode, WRITE_ONLY, ZabraClient.ANY_VERSION).await();
         }
-        Run run = once("--rate=200");
+        Run run = once("--chart=" + home.resolve("run.svg"));
         assertThat(run.out()).contains("NOAUTH", "The check is incomplete: a server has refused");
+        assertThat(Files.readString(home.resolve("run.svg")))
+                .contains("The check is incomplete")
+                .doesNotContainPattern(">[^<>\n]{81}");
         assertThat(run.code()).isOne();
     }
 

@@ -253,7 +253,7 @@ public final class Canary {
         Outages.Place place = seat.isLeaving ? null : seat.place;
         seat.isLeaving = true;
         if (state == SessionState.AUTH_FAILED && !hasWritten) {
-            fail(reason);
+            fail(reason + ". Check the user and the password of the canary's login");
         } else if (place != null && state == SessionState.EXPIRED) {
             place.onExpired();
             open(place);
@@ -384,10 +384,20 @@ public final class Canary {
                                         : plan.znode(),
                                 answer.code());
         if (!hasWritten && LASTING.contains(answer.code())) {
-            fail(message);
+            fail(message + advice(answer.code()));
         } else {
             tally.refusal(message);
         }
+    }
+
+    private static String advice(ErrorCode code) {
+        return switch (code) {
+            case NOAUTH ->
+                    ". Give the canary's login all permissions there, or choose another path";
+            case SESSIONCLOSEDREQUIRESASLAUTH ->
+                    ". The server requires a login: docs/logins.md#users-with-passwords";
+            default -> "";
+        };
     }
 
     private void judge(Checker.Round round, List<Answer> answers) {

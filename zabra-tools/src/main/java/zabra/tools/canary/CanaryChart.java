@@ -6,6 +6,8 @@ import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import zabra.bench.canary.Summary;
 import zabra.bench.canary.Timeline;
 import zabra.bench.load.LatencySummary;
@@ -28,12 +30,16 @@ final class CanaryChart {
             List.of("0.1 ms", "1 ms", "10 ms", "100 ms", "1 s", "10 s");
     private static final String RED = "#cf222e";
     private static final String GREY = "#57606a";
+    private static final String HEADING = "font-size=\"16\" font-weight=\"bold\"";
+
+    /** SVG breaks no lines, and a verdict may name each server. */
+    private static final Pattern HEADING_LINE = Pattern.compile("\\S.{0,79}(?= |$)|\\S{80}");
 
     private final Formatter out = new Formatter(Locale.ROOT);
     private final Summary run;
     private final Timeline timeline;
     private final double columnWidth;
-    private int y = 90;
+    private int y = 30;
 
     private CanaryChart(Summary run, Timeline timeline) {
         this.run = run;
@@ -47,13 +53,14 @@ final class CanaryChart {
 
     private String draw() {
         String day = new Dates(DateTimeFormatter.ISO_LOCAL_DATE).text(run.time());
-        String title =
-                "%s from %s. %s"
-                        .formatted(
-                                CanaryText.duration(run.durationMillis()),
-                                day,
-                                CanaryText.verdict(run));
-        text(LEFT, 30, "font-size=\"16\" font-weight=\"bold\"", title);
+        String title = CanaryText.duration(run.durationMillis()) + " from " + day;
+        text(LEFT, y, HEADING, title);
+        Matcher line = HEADING_LINE.matcher(CanaryText.verdict(run));
+        while (line.find()) {
+            y += ROW;
+            text(LEFT, y, HEADING, line.group());
+        }
+        y += 2 * ROW;
         text(LEFT, y - 10, "font-weight=\"bold\"", "times without writes");
         run.places().forEach(this::row);
         for (String name : List.of(Timeline.BROKEN, Timeline.PAUSED)) {
