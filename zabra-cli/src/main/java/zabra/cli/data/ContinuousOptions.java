@@ -94,7 +94,7 @@ final class ContinuousOptions {
     void run(DataLocation location, ConnectionOptions connection, KeyOptions key, Report report)
             throws IOException, InterruptedException {
         Consumer<String> notes = notes(report);
-        HttpPortOptions metrics = MetricsPort.options(metricsPort, metricsAddress);
+        HttpPortOptions metrics = metricsPort(report);
         String supervise = once || dryRun ? null : System.getenv(Supervisor.VARIABLE);
         if ("true".equals(supervise)) {
             new Supervisor(sameCommand(), InstantSource.system(), report.out()::println, notes)
@@ -205,8 +205,11 @@ final class ContinuousOptions {
         if (name != null && !name.matches("\\w[\\w.-]*")) {
             throw report.usage("--name may have only letters, digits and . _ -");
         }
+    }
+
+    private HttpPortOptions metricsPort(Report report) {
         try {
-            MetricsPort.options(metricsPort, metricsAddress);
+            return MetricsPort.options(metricsPort, metricsAddress);
         } catch (IllegalArgumentException e) {
             throw report.usage(e.getMessage(), e);
         }
