@@ -40,7 +40,10 @@ final class LocalAccessTest {
     private ZabraServer server;
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private final List<Logger> loggers =
-            Stream.of(LocalAccess.class.getName(), ZabraServer.class.getName(), AuditLog.LOGGER)
+            Stream.of(
+                            "zabra.server.ports.LocalAccess",
+                            ZabraServer.class.getName(),
+                            AuditLog.LOGGER)
                     .map(name -> (Logger) LoggerFactory.getLogger(name))
                     .toList();
     private final List<Level> levels = loggers.stream().map(Logger::getLevel).toList();
