@@ -6,6 +6,7 @@ import static zabra.consensus.zab.Recorder.txn;
 import static zabra.consensus.zab.Recorder.z;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import zabra.protocol.quorum.QuorumMessage.UpToDate;
 final class SilentLeaderTest {
     private static final int TIMEOUT = 1_000;
     private static final int HEARTBEAT = TIMEOUT / 5;
+    private static final long WATCHED_MILLIS = 40_000;
     private static final Ping PING = new Ping(z(2, 0));
 
     private final Recorder follower =
@@ -69,7 +71,22 @@ final class SilentLeaderTest {
 
     @Test
     void aDeadLinkIsGivenUpLongBeforeAHighSyncLimit() {
-        ZabOptions.Timing patient = new ZabOptions.Timing(Recorder.TICK, 30, 30, 200, TIMEOUT);
+        assertThat(millisOnADelayedLink(1_000, _ -> {})).isEqualTo(10_000);
+    }
+
+    @Test
+    void aShortTickStillGivesADeadLinkFourSeconds() {
+        assertThat(millisOnADelayedLink(200, _ -> {})).isEqualTo(4_000);
+    }
+
+    @Test
+    void aDelayedLinkThatCarriesSomethingIsKept() {
+        assertThat(millisOnADelayedLink(1_000, slow -> slow.says(PING))).isEqualTo(WATCHED_MILLIS);
+    }
+
+    /** How long a learner follows while its leases come on the election connection. */
+    private static long millisOnADelayedLink(int tickMillis, Consumer<RecordedLink> eachHeartbeat) {
+        ZabOptions.Timing patient = new ZabOptions.Timing(tickMillis, 30, 30, 200, TIMEOUT);
         Recorder learner =
                 new Recorder(
                         1,
@@ -83,14 +100,17 @@ final class SilentLeaderTest {
                                         usual.sync(),
                                         usual.lastCounter(),
                                         usual.preference()));
-        learner.serve(new Heartbeats(HEARTBEAT));
+        RecordedLink delayed = learner.serve(new Heartbeats(HEARTBEAT));
         long start = learner.now();
-        for (long round = 1; learner.zab.role() == Role.FOLLOWING; round++) {
+        for (long round = 1;
+                learner.zab.role() == Role.FOLLOWING && learner.now() - start < WATCHED_MILLIS;
+                round++) {
             learner.zab.onLeaseMessage(3, new LeaseMessage.Ping(2, round));
             learner.zab.onLeaseMessage(3, new LeaseMessage.Lease(2, round, 0));
+            eachHeartbeat.accept(delayed);
             learner.passStepwise(HEARTBEAT);
         }
-        assertThat(learner.now() - start).isEqualTo(10L * Recorder.TICK);
+        return learner.now() - start;
     }
 
     @Test
