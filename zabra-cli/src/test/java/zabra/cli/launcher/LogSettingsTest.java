@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.server.serving.start.ProcessLog;
 
 final class LogSettingsTest {
     private final String before = System.getProperty(LogSettings.CONFIGURATION);
@@ -25,6 +26,8 @@ final class LogSettingsTest {
 
     @AfterEach
     void asBefore() {
+        // The servers of later tests in this JVM would report the last missing file.
+        ProcessLog.register(Optional::empty);
         if (before == null) {
             System.clearProperty(LogSettings.CONFIGURATION);
         } else {
