@@ -62,6 +62,11 @@ final class NettyDialer implements Dialer {
                         host, InetAddress.ofLiteral(address.replaceFirst("%.*", "")));
     }
 
+    @Override
+    public boolean hasLookedUp(String host) {
+        return resolver.hasLookedUp(host);
+    }
+
     private static boolean isNumeric(String host) {
         return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
     }

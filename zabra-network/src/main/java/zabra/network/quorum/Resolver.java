@@ -86,6 +86,10 @@ final class Resolver {
         return found;
     }
 
+    boolean hasLookedUp(String host) {
+        return known.containsKey(host) || unresolved.contains(host);
+    }
+
     private void refresh(String host) {
         resolve(
                 host,

@@ -39,4 +39,9 @@ public interface Dialer {
     default boolean hasAddress(String host, String address) {
         return host.equals(address);
     }
+
+    /** Whether DNS has answered for this host, with or without an address. */
+    default boolean hasLookedUp(String host) {
+        return true;
+    }
 }

@@ -96,6 +96,10 @@ final class JoinGate {
         if (server.filter(known -> isAt(known, address)).isPresent()) {
             return true;
         }
+        if (server.filter(this::awaitsDns).isPresent()) {
+            // The first connection of a new server starts the look-up. That server tries again.
+            return false;
+        }
         logOnce(
                 "Refusing server "
                         + sid
@@ -152,6 +156,11 @@ final class JoinGate {
     private boolean isAt(Member server, String address) {
         return server.endpoints().stream()
                 .anyMatch(at -> ports.quorumDialer().hasAddress(at.host(), address));
+    }
+
+    private boolean awaitsDns(Member server) {
+        return !server.endpoints().stream()
+                .allMatch(at -> ports.quorumDialer().hasLookedUp(at.host()));
     }
 
     private void logOnce(String line) {

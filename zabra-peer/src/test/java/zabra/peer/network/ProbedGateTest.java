@@ -22,6 +22,7 @@ final class ProbedGateTest implements ConnectionLog {
     private final List<Dialer.Outcome> dials = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final ServerConnections probed = server(2, 3);
+    private boolean hasDnsAnswered = true;
 
     @Override
     public void info(String message) {}
@@ -40,7 +41,18 @@ final class ProbedGateTest implements ConnectionLog {
                                 .toList());
         StrangerOptions strangers = new StrangerOptions(64, 1_000);
         ElectionOptions election = new ElectionOptions(false, 5_000, 10_000, 100, 3_000, 64);
-        Dialer dialer = (_, outcome) -> dials.add(outcome);
+        Dialer dialer =
+                new Dialer() {
+                    @Override
+                    public void dial(List<PeerAddress> addresses, Outcome outcome) {
+                        dials.add(outcome);
+                    }
+
+                    @Override
+                    public boolean hasLookedUp(String host) {
+                        return hasDnsAnswered;
+                    }
+                };
         return new ServerConnections(
                 sid,
                 () -> membership,
@@ -112,6 +124,15 @@ final class ProbedGateTest implements ConnectionLog {
 
         assertThat(warnings.getFirst())
                 .contains("zabra ensemble add", "Without reconfigEnabled", "zabra reload");
+    }
+
+    @Test
+    void theLogBlamesNoAddressBeforeDnsHasAnswered() {
+        probed.admitOnlyListed(true);
+        hasDnsAnswered = false;
+
+        assertThat(problem(false, 1, "other")).isNotEmpty();
+        assertThat(warnings).isEmpty();
     }
 
     @Test
