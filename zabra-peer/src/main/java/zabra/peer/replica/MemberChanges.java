@@ -45,6 +45,10 @@ final class MemberChanges {
         }
     }
 
+    boolean isMember(long sid) {
+        return inForce.members().containsKey(sid);
+    }
+
     /** Decides on a client's request, if this server leads. */
     MembershipChanges.Decision decide(MembershipRequest request, long version, long zxid) {
         if (version == MembershipRequest.PROBE_VERSION) {

@@ -417,6 +417,9 @@ public final class ZabAdapter implements EnsembleEffects {
     public void role(Role role) {
         requests.leader().closed();
         serving.roleChanged(role);
+        if (!changes.isMember(sid)) {
+            serving.stopHolding("this server is no member, so the next leader may refuse it");
+        }
         show(new MemberView(role, false, zab.leader(), zab.currentEpoch()));
     }
 

@@ -65,8 +65,8 @@ public final class StoredMembership {
         }
         if (!current.members().containsKey(ensemble.sid())) {
             warnings.accept(
-                    "This server was removed from the ensemble. It follows without a vote until it"
-                            + " is added again");
+                    "This server was removed from the ensemble. Its vote does not count until it is"
+                            + " added again");
         }
         return config.withEnsemble(Optional.of(ensemble.withMembership(current)));
     }

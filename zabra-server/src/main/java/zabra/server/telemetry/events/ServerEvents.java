@@ -263,8 +263,8 @@ public final class ServerEvents implements PeerEvents {
         long self = membership.self().sid();
         if (!now.current().members().containsKey(self) && before.members().containsKey(self)) {
             LOG.warn(
-                    "This server was removed from the ensemble. It still answers clients, but its"
-                            + " vote does not count. It can be stopped, or added again");
+                    "This server was removed from the ensemble, or is not added yet. Its vote does"
+                            + " not count. It answers clients while a leader admits it");
         }
     }
 
