@@ -91,7 +91,10 @@ public final class CanaryCommand extends Subcommand {
             description = "Where it remembers its last writes (zabra-canary.json).")
     private @Nullable Path state;
 
-    @Option(names = "--rate", description = "The most requests a second (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "The most requests a second (${DEFAULT-VALUE}).")
     private int rate = 20;
 
     @Option(names = "--chart", paramLabel = "FILE", description = "Draw the run over time (SVG).")
