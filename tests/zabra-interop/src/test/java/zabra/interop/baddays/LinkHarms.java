@@ -1,6 +1,7 @@
 package zabra.interop.baddays;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.regex.Pattern;
 import zabra.interop.ensemble.Member;
 import zabra.interop.ensemble.NamespaceNetwork;
 import zabra.interop.ensemble.Namespaces;
+import zabra.interop.ensemble.SlowLink;
 
 /** Harms to the link between one server and the others. The links to clients stay healthy. */
 final class LinkHarms {
@@ -52,56 +54,14 @@ final class LinkHarms {
      * @param dropEvery every so many packets one is lost; 0 for none
      */
     static void divert(Site site, Member victim, Duration delay, int dropEvery) throws Exception {
-        String program = site.supplies().slowNetwork().toString();
-        String micros = Long.toString(delay.toMillis() * 1000);
-        Process device =
-                new ProcessBuilder(
-                                site.command(
-                                        victim,
-                                        program,
-                                        "slow",
-                                        micros,
-                                        Integer.toString(dropEvery)))
-                        .redirectErrorStream(true)
-                        .start();
-        try {
-            String said = device.inputReader().readLine();
-            Harm.verify("ready".equals(said), "slow-network is ready, but it says " + said);
-            long forwarded = forwarded(site, victim);
-            String settings =
-                    "cd /proc/sys/net/ipv4 && echo 1 >ip_forward && echo 1 >conf/slow/accept_local"
-                            + " && echo 0 >conf/all/rp_filter && echo 0 >conf/slow/rp_filter";
-            Namespaces.run(site.command(victim, "sh", "-c", settings));
-            site.run(victim, "ip link set slow up");
-            site.run(
-                    victim,
-                    "ip route add 10.0.0.0/24 dev slow table 7 src "
-                            + NamespaceNetwork.address(victim.id()));
-            site.run(victim, "ip rule add iif lo lookup 7");
+        Path program = site.supplies().slowNetwork();
+        try (SlowLink link = new SlowLink(site.network(), victim.id(), program, delay, dropEvery)) {
+            long forwarded = link.forwarded();
             Time.pass(Harm.LONG);
-            site.run(victim, "ip rule delete iif lo lookup 7");
+            link.bypass();
             Time.pass(delay);
-            Harm.verify(forwarded(site, victim) > forwarded, "packets pass slow-network");
-            Harm.verify(
-                    dropEvery == 0 || packets(site, victim, "rx") < packets(site, victim, "tx"),
-                    "slow-network drops packets");
-        } finally {
-            device.destroyForcibly().waitFor();
+            Harm.verify(link.forwarded() > forwarded, "packets pass slow-network");
+            Harm.verify(dropEvery == 0 || link.hasDropped(), "slow-network drops packets");
         }
-    }
-
-    private static long packets(Site site, Member victim, String direction) throws IOException {
-        return Long.parseLong(
-                site.run(victim, "cat /sys/class/net/slow/statistics/" + direction + "_packets")
-                        .strip());
-    }
-
-    private static long forwarded(Site site, Member victim) throws IOException {
-        List<List<String>> table =
-                site.run(victim, "cat /proc/net/snmp")
-                        .lines()
-                        .map(line -> List.of(line.split(" ", -1)))
-                        .toList();
-        return Long.parseLong(table.get(1).get(table.get(0).indexOf("ForwDatagrams")));
     }
 }

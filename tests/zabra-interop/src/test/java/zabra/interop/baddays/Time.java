@@ -5,13 +5,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Real time, which is a part of each cell here: the length of a harm, and the pace of a client. */
-final class Time {
+public final class Time {
     private static final Duration POLL = Duration.ofMillis(200);
 
     private Time() {}
 
     /** Lets this time pass. To wait for a state, use {@link #within}. */
-    static void pass(Duration time) throws InterruptedException {
+    public static void pass(Duration time) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);

@@ -2,13 +2,10 @@ package zabra.interop.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,24 +34,6 @@ final class DrilledEnsemble {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int BACKUP = 0;
-
-    record Result(int exitCode, String output) {
-        /** The findings of a status that are neither ok nor accepted. */
-        List<JsonNode> open() {
-            List<JsonNode> open = new ArrayList<>();
-            try {
-                new ObjectMapper()
-                        .readTree(output.substring(output.indexOf('{')))
-                        .get("findings")
-                        .forEach(open::add);
-            } catch (IOException | RuntimeException e) {
-                throw new AssertionError(output, e);
-            }
-            open.removeIf(one ->
-                    one.path("accepted").asBoolean() || one.path("severity").asText().equals("ok"));
-            return open;
-        }
-    }
 
     private final Path directory;
     private final Site site;
@@ -333,15 +312,7 @@ final class DrilledEnsemble {
     }
 
     private Result attempt(int id, String line) throws Exception {
-        Process process = shell(id, line).start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        Files.writeString(
-                directory.resolve("commands.log"),
-                id + "$ " + line + "\n" + output,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
-        return new Result(process.waitFor(), output);
+        return Result.of(shell(id, line), id + "$ " + line, directory);
     }
 
     String type(int id, String line) throws Exception {

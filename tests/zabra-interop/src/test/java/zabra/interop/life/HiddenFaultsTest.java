@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.interop.life.DrilledEnsemble.Result;
 
 /**
  * Plants hidden faults, follows the advice of the status, and does what a healthy status predicts.

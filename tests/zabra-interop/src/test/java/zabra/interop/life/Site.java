@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import zabra.fixtures.OwnPorts;
@@ -36,7 +35,6 @@ final class Site implements AutoCloseable {
     private final Path directory;
     private final Protection protection;
     private final Authority authority;
-    private final SSLContext probe;
     private final int clientPort = OwnPorts.next();
     private final String serverPorts = OwnPorts.next() + ":" + OwnPorts.next();
 
@@ -46,11 +44,16 @@ final class Site implements AutoCloseable {
     /** Null without Kerberos. */
     private final Kdc kdc;
 
+    private SocketFactory probe;
+
     Site(Path directory, Protection protection) throws Exception {
         this.directory = directory;
         this.protection = protection;
         authority = new Authority(directory, "authority");
-        probe = authority.context(authority.issue("CN=probe", 30));
+        probe =
+                protection.hasTls()
+                        ? authority.context(authority.issue("CN=probe", 30)).getSocketFactory()
+                        : SocketFactory.getDefault();
         boolean isolated =
                 !"relay".equals(System.getProperty("interop.network"))
                         && NamespaceNetwork.isPossible();
@@ -73,6 +76,11 @@ final class Site implements AutoCloseable {
         return network != null;
     }
 
+    /** Call it only if the site {@linkplain #hasNamespaces has namespaces}. */
+    NamespaceNetwork network() {
+        return network;
+    }
+
     Authority authority() {
         return authority;
     }
@@ -81,7 +89,7 @@ final class Site implements AutoCloseable {
         return directory.resolve(host(id));
     }
 
-    private static String host(int id) {
+    static String host(int id) {
         return "zabra-" + id;
     }
 
@@ -238,10 +246,13 @@ final class Site implements AutoCloseable {
         return new ProcessBuilder(all).directory(home(id).toFile()).redirectErrorStream(true);
     }
 
+    /** Four-letter words use these sockets from now on. */
+    void probeWith(SocketFactory sockets) {
+        probe = sockets;
+    }
+
     private Socket connect(int id) throws IOException {
-        SocketFactory sockets =
-                protection.hasTls() ? probe.getSocketFactory() : SocketFactory.getDefault();
-        Socket socket = sockets.createSocket(address(id), clientPort);
+        Socket socket = probe.createSocket(address(id), clientPort);
         socket.setSoTimeout(10_000);
         return socket;
     }

@@ -1,0 +1,96 @@
+package zabra.interop.life;
+
+import java.time.Duration;
+import java.util.List;
+import zabra.interop.baddays.Time;
+import zabra.interop.ensemble.NamespaceNetwork;
+import zabra.interop.ensemble.Namespaces;
+
+/** Unplanned events. While a fault lasts, the status must still know which server may stop. */
+final class Faults {
+    /** Only this fault may end the sessions of the applications. */
+    static final String LONG_CUT = "cut the clients off for longer than their timeout";
+
+    private static final Duration BRIEFLY = Duration.ofSeconds(5);
+
+    private final SecuredEnsemble machines;
+    private final InstalledEnsemble ensemble;
+    private final NamespaceNetwork network;
+    private final StatusAudit audit;
+
+    Faults(SecuredEnsemble machines, StatusAudit audit) {
+        this.machines = machines;
+        this.audit = audit;
+        ensemble = machines.installed();
+        network = ensemble.site().network();
+    }
+
+    List<Step> all() {
+        return List.of(
+                new Step("kill the leader's machine", () -> kill(List.of(ensemble.leader()))),
+                new Step("kill all machines", () -> kill(ensemble.members())),
+                new Step("freeze the leader", () -> freeze(ensemble.leader())),
+                new Step("freeze a follower", () -> freeze(follower())),
+                new Step(
+                        "cut the leader off",
+                        () -> cut(() -> network.cutOff(List.of(ensemble.leader())))),
+                new Step(
+                        "cut a link of the leader",
+                        () -> cut(() -> network.cut(ensemble.leader(), follower()))),
+                new Step("cut the link between the followers", this::cutFollowers),
+                new Step("lose the leader's disks", this::loseDisks),
+                new Step("cut the clients off", () -> cutClients(BRIEFLY)),
+                new Step(LONG_CUT, () -> cutClients(LatchLoad.SESSION_TIMEOUT.multipliedBy(2))));
+    }
+
+    private int follower() throws Exception {
+        return ensemble.membersWithLeaderLast().getFirst();
+    }
+
+    private void kill(List<Integer> ids) throws Exception {
+        for (int id : ids) {
+            machines.kill(id);
+        }
+        Time.pass(BRIEFLY);
+        machines.startMissing();
+    }
+
+    private void freeze(int id) throws Exception {
+        String pid = Long.toString(ensemble.server(id).process().pid());
+        Namespaces.run(List.of("kill", "-STOP", pid));
+        try {
+            Time.pass(BRIEFLY);
+            audit.killAServerThatMayStop();
+        } finally {
+            Namespaces.run(List.of("kill", "-CONT", pid));
+        }
+    }
+
+    private void cutFollowers() throws Exception {
+        List<Integer> followers = ensemble.membersWithLeaderLast();
+        cut(() -> network.cut(followers.get(0), followers.get(1)));
+    }
+
+    private void cut(Step.Action cut) throws Exception {
+        cut.run();
+        try {
+            Time.pass(BRIEFLY);
+            audit.killAServerThatMayStop();
+        } finally {
+            network.heal();
+        }
+    }
+
+    private void loseDisks() throws Exception {
+        int id = ensemble.leader();
+        machines.kill(id);
+        machines.replaceDisks(id);
+        machines.startMissing();
+    }
+
+    private void cutClients(Duration length) throws InterruptedException {
+        network.cutOff(List.of(Site.CLIENTS));
+        Time.pass(length);
+        network.heal();
+    }
+}
