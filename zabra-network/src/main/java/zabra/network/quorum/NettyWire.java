@@ -59,7 +59,7 @@ final class NettyWire extends ChannelInboundHandlerAdapter implements Wire {
 
     @Override
     public Optional<String> whyClosed() {
-        return TlsDialer.refusal(channel);
+        return TlsDialer.refusal(channel).or(() -> ProvingHandler.failure(channel));
     }
 
     @Override

@@ -2,13 +2,16 @@ package zabra.network.quorum;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.PendingWriteQueue;
+import io.netty.util.AttributeKey;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.nio.channels.ClosedChannelException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import zabra.network.tls.TlsDialer;
@@ -25,6 +28,9 @@ import zabra.protocol.quorum.AuthPacket.Status;
  * over: a server that has nothing else to send then closes the connection.
  */
 final class ProvingHandler extends ChannelDuplexHandler {
+    private static final AttributeKey<String> FAILURE =
+            AttributeKey.valueOf(ProvingHandler.class, "failure");
+
     private final AuthSteps steps;
     private final int timeoutMillis;
     private final Consumer<String> failed;
@@ -58,6 +64,11 @@ final class ProvingHandler extends ChannelDuplexHandler {
         this.timeoutMillis = timeoutMillis;
         this.steps = steps;
         this.failed = failed;
+    }
+
+    /** Why the login on that connection has failed, if it has. */
+    static Optional<String> failure(Channel channel) {
+        return Optional.ofNullable(channel.attr(FAILURE).get());
     }
 
     @Override
@@ -201,6 +212,7 @@ final class ProvingHandler extends ChannelDuplexHandler {
     private void fail(ChannelHandlerContext ctx, String why) {
         if (!over) {
             over = true;
+            ctx.channel().attr(FAILURE).set(why);
             failed.accept(why);
             ctx.close();
         }

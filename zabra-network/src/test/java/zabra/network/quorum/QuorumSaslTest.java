@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,5 +103,16 @@ final class QuorumSaslTest {
         stranger.inbox().next(Dialed.class).link().send(LinkPair.HELLO);
         stranger.network().port().flush();
         stranger.inbox().next(RecordingInbox.Closed.class);
+    }
+
+    @Test
+    void aProbeWithAWrongPasswordNamesTheCredentials() throws IOException {
+        ensemble.start(2, QuorumTls.OFF, sasl("s3cret", true, true));
+        Server mistyped = ensemble.start(1, QuorumTls.OFF, sasl("gu3ss", true, true));
+        CompletableFuture<String> problem = new CompletableFuture<>();
+
+        mistyped.network().port().probeQuorumPort(2, problem::complete);
+
+        assertThat(problem.join()).contains("rejects this server's credentials");
     }
 }
