@@ -151,9 +151,14 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
      * server's own port is left out, because it would lead back here.
      */
     List<PeerAddress> addresses(long of, Function<Member.Endpoint, PeerAddress> port) {
+        return withoutOwn(listed(of, port), port);
+    }
+
+    private List<PeerAddress> withoutOwn(
+            List<PeerAddress> addresses, Function<Member.Endpoint, PeerAddress> port) {
         List<Integer> own =
                 listed(electionPort.sid(), port).stream().map(PeerAddress::port).toList();
-        return listed(of, port).stream()
+        return addresses.stream()
                 .filter(address -> !address.isWildcard() || !own.contains(address.port()))
                 .toList();
     }
@@ -182,12 +187,17 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     @Override
     public void call(long sid, byte[] call, int timeoutMillis, MemberCalls.Outcome outcome) {
-        loop.execute(() ->
-                outgoingCalls.call(
-                        addresses(sid, Member.Endpoint::quorumAddress),
-                        call,
-                        timeoutMillis,
-                        outcome));
+        loop.execute(() -> outgoingCalls.call(callAddresses(sid), call, timeoutMillis, outcome));
+    }
+
+    /** A leader must also ask a server that follows it while that server is being added. */
+    private List<PeerAddress> callAddresses(long sid) {
+        List<PeerAddress> named =
+                gate.listed(sid).stream()
+                        .flatMap(server -> server.endpoints().stream())
+                        .map(Member.Endpoint::quorumAddress)
+                        .toList();
+        return withoutOwn(named, Member.Endpoint::quorumAddress);
     }
 
     @Override

@@ -136,6 +136,28 @@ final class ProbedGateTest implements ConnectionLog {
     }
 
     @Test
+    void aServerThatIsBeingAddedCanBeCalled() {
+        List<String> problems = new ArrayList<>();
+        MemberCalls.Outcome outcome =
+                new MemberCalls.Outcome() {
+                    @Override
+                    public void replied(byte[] reply) {}
+
+                    @Override
+                    public void failed(String problem) {
+                        problems.add(problem);
+                    }
+                };
+        probed.call(3, new byte[1], 1_000, outcome);
+        probed.announce(Member.parse(3, "host3:1:2"));
+        probed.call(3, new byte[1], 1_000, outcome);
+        loop.pass(0);
+
+        assertThat(problems).containsExactly("its address is not known");
+        assertThat(dials).hasSize(1);
+    }
+
+    @Test
     void theProbesOfRelease050NameNoSenderAndAreAnswered() {
         probed.admitOnlyListed(true);
         List<PeerAddress> own = List.of(new PeerAddress("host1", 2));

@@ -83,6 +83,7 @@ final class EverythingOnTest {
         live();
         attempt("the guarantees", this::checkGuarantees);
         attempt("the restore", this::loseAllDisksAndRestore);
+        attempt("the logs", this::checkLogs);
         assertThat(problems).as("seed %d; see %s", SEED, directory).isEmpty();
     }
 
@@ -210,6 +211,12 @@ final class EverythingOnTest {
         assertThat(due.stream().filter(path -> !restored.contains(path)))
                 .as("lost writes")
                 .isEmpty();
+    }
+
+    /** An error would wake somebody, and none of the steps needs that. */
+    private void checkLogs() throws Exception {
+        String errors = "cat ../*/server.log | grep ' ERROR ' || true";
+        assertThat(ensemble.type(Site.CLIENTS, errors)).isEmpty();
     }
 
     private Set<String> paths(int id) throws Exception {

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import zabra.admin.operations.Operations;
 import zabra.admin.survey.Route;
+import zabra.consensus.quorum.Membership;
 import zabra.peer.Peer;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.port.Clock;
@@ -37,6 +39,9 @@ final class MemberCheck {
         boolean confirmed;
         int failures;
         long nextMillis = Long.MIN_VALUE;
+
+        /** Of the members at the last call. New members may tell the address of the server. */
+        long version;
     }
 
     private final Peer peer;
@@ -70,16 +75,21 @@ final class MemberCheck {
 
     void run() {
         // A leader cannot call back a server that is no member, so it would confirm nothing.
-        boolean isMember =
+        Optional<Membership> membership =
                 status.member()
-                        .filter(own -> own.membership().members().containsKey(status.serverId()))
-                        .isPresent();
+                        .map(QuorumStatus::membership)
+                        .filter(now -> now.members().containsKey(status.serverId()));
         List<Link> links =
-                peer.access().state().enforced() == null || !isMember ? List.of() : links();
+                peer.access().state().enforced() == null || membership.isEmpty()
+                        ? List.of()
+                        : links();
         attempts.keySet().retainAll(links);
         for (Link link : links) {
             Attempts own = attempts.computeIfAbsent(link, _ -> new Attempts());
-            if (!own.confirmed && clock.monotonicMillis() >= own.nextMillis) {
+            long version = membership.orElseThrow().version();
+            if (!own.confirmed
+                    && (clock.monotonicMillis() >= own.nextMillis || version != own.version)) {
+                own.version = version;
                 ask(link, own);
             }
         }
