@@ -40,7 +40,7 @@ has_config() {
     if [ -e "$config" ]; then
         echo "User $(id -un) cannot read $config." >&2
     else
-        echo "There is no $config. Give the path of the file, or make it from zoo_sample.cfg." >&2
+        echo "There is no $config. Name its directory with --config, or make the file from zoo_sample.cfg." >&2
     fi
     return 1
 }

@@ -303,7 +303,7 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "no server knows of a [backup](status.md#backups)",
-            "Run zabra backup --to STORE beside two servers: docs/backup.md"),
+            "Run zabra backup zoo.cfg --to STORE beside two servers: docs/backup.md"),
     BACKUP_OLD(
             "backup-old",
             Scope.STATUS,
@@ -354,8 +354,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "the members differ in a setting that must be equal",
-            "Give all servers the same value, and run zabra reload --all. Restart the servers if"
-                    + " the key waits for that."),
+            "Give all servers the same value, and run zabra reload zoo.cfg --all. Restart the"
+                    + " servers if the key waits for that."),
     ENSEMBLE_MEMORY(
             "ensemble-memory",
             Scope.STATUS,

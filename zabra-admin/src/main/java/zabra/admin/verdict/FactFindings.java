@@ -92,7 +92,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     private Optional<Finding> backup() {
         String remedy =
                 servers.size() == 1
-                        ? "Run zabra backup --to STORE beside the server: docs/backup.md"
+                        ? "Run zabra backup zoo.cfg --to STORE beside the server: docs/backup.md"
                         : FindingKind.BACKUP_NONE.advice();
         Optional<Backup> newest = newestBackup();
         if (newest.isEmpty()) {

@@ -49,7 +49,7 @@ record MemberNeeds(boolean tls, boolean login, Set<String> droppedUsers, long re
                                         + change
                                         + ": "
                                         + answer.problem()
-                                        + "."))
+                                        + ". Start that server if it is down."))
                 .map(text -> "Server " + answer.sid() + " " + text);
     }
 
@@ -57,7 +57,7 @@ record MemberNeeds(boolean tls, boolean login, Set<String> droppedUsers, long re
         if (tls && !proof.tls()) {
             return Optional.of(
                     "still connects without TLS. Keep portUnification=true until every server runs"
-                            + " with sslQuorum on.");
+                            + " with sslQuorum on. Reload that server first.");
         }
         if (login && proof.user().isEmpty()) {
             return Optional.of(

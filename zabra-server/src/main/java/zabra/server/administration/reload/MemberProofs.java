@@ -122,8 +122,9 @@ public final class MemberProofs {
                                             + sid
                                             + ": "
                                             + problem
-                                            + ". That server must run Zabra 0.5.0 or later, and"
-                                            + " must have taken the step before.");
+                                            + ". If the new settings are right, check that the"
+                                            + " other server runs Zabra 0.5.0 or later, and has"
+                                            + " taken the step before.");
                         }
                     });
         }

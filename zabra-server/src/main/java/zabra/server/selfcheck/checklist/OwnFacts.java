@@ -226,7 +226,9 @@ public final class OwnFacts {
     private static Finding limit(CapacityWarning near) {
         FindingKind kind = CapacityKind.of(near.kind()).finding();
         Finding found =
-                kind.found(near.message(), near.advice() + " Details: zabra top --view capacity");
+                kind.found(
+                        near.message(),
+                        near.advice() + " Details: zabra top zoo.cfg --view capacity");
         boolean expired = kind == FindingKind.CAPACITY_CERTIFICATE && near.share() >= 1;
         return expired ? found.as(Finding.Severity.BLOCKER) : found;
     }
