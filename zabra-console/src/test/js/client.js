@@ -15,10 +15,14 @@ function encode(field) {
   return Buffer.concat([encode(Buffer.byteLength(field)), Buffer.from(field)]);
 }
 
+/** @param {string} login user:password */
+export function digest(login) {
+  return `${login.split(":")[0]}:${createHash("sha1").update(login).digest("base64")}`;
+}
+
 /** @param {string} [login] user:password; without it the ACL is open */
 function acl(login) {
-  const digest = login && `${login.split(":")[0]}:${createHash("sha1").update(login).digest("base64")}`;
-  return digest ? [1, 31, "digest", digest] : [1, 31, "world", "anyone"];
+  return login ? [1, 31, "digest", digest(login)] : [1, 31, "world", "anyone"];
 }
 
 /** @param {number} port @param {string} [login] user:password */

@@ -5,10 +5,11 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 
+export const ZABRA = process.env.ZABRA ?? fileURLToPath(new URL("../../../../bin/zabra", import.meta.url));
+
 /** Starts three servers on free ports. A killed one stays down. */
 export async function startEnsemble() {
-  const zabra = process.env.ZABRA ?? fileURLToPath(new URL("../../../../bin/zabra", import.meta.url));
-  const dev = spawn(zabra, ["dev", "--port", "0", "--no-restart"], { stdio: ["ignore", "pipe", "inherit"] });
+  const dev = spawn(ZABRA, ["dev", "--port", "0", "--no-restart"], { stdio: ["ignore", "pipe", "inherit"] });
   const exited = once(dev, "exit");
   process.on("exit", () => dev.kill());
   let banner = "";
