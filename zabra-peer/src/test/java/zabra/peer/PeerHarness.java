@@ -40,6 +40,9 @@ import zabra.tree.prepare.PrepareOptions;
 
 /** A whole peer on the test's thread: time, disk and sockets are the test's. */
 public final class PeerHarness {
+    /** Of {@code super:secret}. */
+    private static final String SUPER_DIGEST = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
+
     final FakeJournal journal = new FakeJournal();
     final List<StateImage> saved = new ArrayList<>();
 
@@ -139,7 +142,7 @@ public final class PeerHarness {
                         new Acls(
                                 List.of(
                                         new IpAuthProvider(),
-                                        new DigestAuthProvider(),
+                                        new DigestAuthProvider("SHA1", SUPER_DIGEST),
                                         new SlowScheme(() -> millis++)),
                                 false),
                         options,
@@ -321,6 +324,14 @@ public final class PeerHarness {
 
         void request(int xid, OpCode op, Consumer<JuteWriter> body) {
             send(frame(xid, op, body));
+        }
+
+        void logInAsSuper() {
+            byte[] login = "super:secret".getBytes(StandardCharsets.UTF_8);
+            request(
+                    -4,
+                    OpCode.AUTH,
+                    out -> out.writeInt(0).writeString("digest").writeBuffer(login));
         }
 
         void create(int xid, String path, String data) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
 import zabra.tree.prepare.PrepareOptions;
 
 /** A leader may refuse a server that is no member, so its clients do not wait for one. */
@@ -37,6 +39,27 @@ final class RemovedServerTest {
         assertThat(members.leader()).isNotSameAs(leader);
         assertThat(leaving.transport.aborted).isTrue();
         assertThat(staying.transport.aborted).isFalse();
+    }
+
+    @Test
+    void aRemovedLeaderAnswersTheChangeAndTheWritesBeforeIt() {
+        PeerHarness.Client writer = members.connect(leader);
+        PeerHarness.Client operator = members.connect(leader);
+        String leaving = Long.toString(leader.sid);
+        operator.logInAsSuper();
+        members.settle();
+        assertThat(operator.errors()).containsExactly(ErrorCode.OK);
+
+        writer.create(1, "/before", "");
+        operator.request(
+                1,
+                OpCode.RECONFIG,
+                out -> out.writeString(null).writeString(leaving).writeString(null).writeLong(-1));
+        members.pass(500);
+
+        assertThat(members.leader()).isNotSameAs(leader);
+        assertThat(writer.errors()).containsExactly(ErrorCode.OK);
+        assertThat(operator.errors()).containsExactly(ErrorCode.OK);
     }
 
     @Test
