@@ -1,7 +1,9 @@
 package zabra.peer.network;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import zabra.protocol.quorum.CallPacket;
 import zabra.protocol.quorum.PeerAddress;
 
@@ -21,7 +23,9 @@ final class OutgoingCalls {
     private final Loop loop;
     private final Dialer dialer;
     private final List<Connection> idle = new ArrayList<>();
-    private final List<List<PeerAddress>> paused = new ArrayList<>();
+
+    /** Why each of these servers has closed the last connection. */
+    private final Map<List<PeerAddress>, String> paused = new HashMap<>();
 
     OutgoingCalls(Loop loop, Dialer dialer) {
         this.loop = loop;
@@ -29,8 +33,8 @@ final class OutgoingCalls {
     }
 
     void call(List<PeerAddress> to, byte[] data, int timeoutMillis, MemberCalls.Outcome outcome) {
-        if (to.isEmpty() || paused.contains(to)) {
-            outcome.failed(to.isEmpty() ? "its address is not known" : REFUSES);
+        if (to.isEmpty() || paused.containsKey(to)) {
+            outcome.failed(to.isEmpty() ? "its address is not known" : paused.get(to));
             return;
         }
         Call call = new Call(to, data, timeoutMillis, outcome);
@@ -125,9 +129,10 @@ final class OutgoingCalls {
             if (idleTimeout != null) {
                 last.failed("connection lost");
             } else if (!last.done) {
-                paused.add(to);
+                String why = wire.whyClosed().orElse(REFUSES);
+                paused.put(to, why);
                 loop.after(PAUSE_MILLIS, () -> paused.remove(to));
-                last.failed(REFUSES);
+                last.failed(why);
             }
         }
     }

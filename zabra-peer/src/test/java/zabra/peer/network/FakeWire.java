@@ -3,12 +3,22 @@ package zabra.peer.network;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** A connection that knows who listens to it, what was sent, and whether it was closed. */
-record FakeWire(String name, boolean[] closed, Receiver[] receiver, List<byte[]> output)
+record FakeWire(
+        String name,
+        Optional<String> whyClosed,
+        boolean[] closed,
+        Receiver[] receiver,
+        List<byte[]> output)
         implements Wire {
     FakeWire(String name) {
-        this(name, new boolean[1], new Receiver[1], new ArrayList<>());
+        this(name, Optional.empty());
+    }
+
+    FakeWire(String name, Optional<String> whyClosed) {
+        this(name, whyClosed, new boolean[1], new Receiver[1], new ArrayList<>());
     }
 
     /** The other end closes it. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.CallPacket;
@@ -93,5 +94,16 @@ final class OutgoingCallsTest implements MemberCalls.Outcome {
         loop.pass(OutgoingCalls.PAUSE_MILLIS);
         call();
         assertThat(dials).hasSize(2);
+    }
+
+    @Test
+    void aRefusedLoginDoesNotBlameTheRelease() {
+        call();
+        FakeWire wire = new FakeWire("member", Optional.of("it rejects the credentials"));
+        dials.getLast().connected(wire);
+        wire.end();
+        call();
+        assertThat(results).hasSize(2).containsOnly("it rejects the credentials");
+        assertThat(dials).hasSize(1);
     }
 }
