@@ -223,6 +223,11 @@ public final class QuorumNetwork {
         started = true;
     }
 
+    /** With {@code member.admit=listed}, a new member is refused until its address is known. */
+    public void lookUpMembers() {
+        loop.execute(() -> memberHosts().forEach(resolver::refresh));
+    }
+
     private List<String> memberHosts() {
         return membership.get().members().values().stream()
                 .flatMap(member -> member.endpoints().stream())

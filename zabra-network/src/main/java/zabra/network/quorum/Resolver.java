@@ -90,7 +90,7 @@ final class Resolver {
         return known.containsKey(host) || unresolved.contains(host);
     }
 
-    private void refresh(String host) {
+    void refresh(String host) {
         resolve(
                 host,
                 found -> {

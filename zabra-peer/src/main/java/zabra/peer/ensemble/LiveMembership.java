@@ -11,6 +11,7 @@ public final class LiveMembership {
     private final Member self;
     private final Membership configured;
     private volatile View view;
+    private volatile Runnable listener = () -> {};
 
     /**
      * @param self this server, which may belong to no membership
@@ -25,6 +26,12 @@ public final class LiveMembership {
     /** The membership has changed. */
     public void change(Memberships now) {
         view = new View(now, now.everybody(self).withHostsOf(configured, self.sid()));
+        listener.run();
+    }
+
+    /** Sets the listener for proposed and committed changes. It runs on the replica thread. */
+    public void whenChanged(Runnable next) {
+        listener = next;
     }
 
     /** This server, as its own configuration describes it. */

@@ -105,6 +105,7 @@ public final class EnsembleMember {
                         disks.syncStorage(member.historyShare(), treeLock, memory.linkBytesMax()),
                         fatal::end);
         network.admitOnlyListed(member.ports().listedOnly());
+        live.whenChanged(network::lookUpMembers);
         monitor =
                 new QuorumMonitor(
                         clock,
