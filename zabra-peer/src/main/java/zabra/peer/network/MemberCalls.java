@@ -24,9 +24,12 @@ public interface MemberCalls {
         void handle(byte[] call, Consumer<byte[]> reply);
     }
 
-    /** Sends a call at most once, to the address that the member has in the configuration. */
+    /** Sends a call at most once, to the address in the line of a member or an announced server. */
     void call(long sid, byte[] call, int timeoutMillis, Outcome outcome);
 
     /** Without a handler, this server closes the connection of each caller. */
     void answerWith(Handler handler);
+
+    /** A server that is only announced can be called, but is no member. Any thread. */
+    boolean isMember(long sid);
 }

@@ -116,7 +116,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     /** Makes the learners that are no members connect again. Loop only. */
     public void closeOutsiders() {
-        quorumPort.closeLearners(sid -> !membership().members().containsKey(sid));
+        quorumPort.closeLearners(sid -> !isMember(sid));
     }
 
     /** See {@link JoinGate#hasSeen}. Loop only. */
@@ -198,6 +198,11 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
                         .map(Member.Endpoint::quorumAddress)
                         .toList();
         return withoutOwn(named, Member.Endpoint::quorumAddress);
+    }
+
+    @Override
+    public boolean isMember(long sid) {
+        return membership().members().containsKey(sid);
     }
 
     @Override

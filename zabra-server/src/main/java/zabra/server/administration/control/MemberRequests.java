@@ -131,6 +131,9 @@ public final class MemberRequests {
     }
 
     private Map<String, Object> fetch(long from, String ticket) throws AdminException {
+        if (calls == null || !calls.isMember(from)) {
+            throw AdminException.noAnswer("it does not know server " + from + " as a member");
+        }
         try {
             Envelope fetched = await(call(from, "fetch", ticket, FETCH_MILLIS));
             return fetched.value().orElseThrow(() -> AdminException.noAnswer(fetched.message()));
