@@ -148,12 +148,11 @@ public final class CanaryCommand extends Subcommand {
         }
     }
 
-    /** Each connection reads the certificates again, because they may be renewed during a run. */
     private Connector connector() throws IOException {
         ClientSettings settings = connection.settings();
         Connector first = settings.connector();
         return new Connector(
-                () -> settings.sockets().make(),
+                settings.renewingSockets(),
                 first.usesTls(),
                 first.login(),
                 connection.credentials());

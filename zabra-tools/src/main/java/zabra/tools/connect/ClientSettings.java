@@ -21,6 +21,7 @@ import zabra.client.Sockets;
 import zabra.network.sasl.JaasPath;
 import zabra.network.sasl.SaslLogin;
 import zabra.network.tls.ClientAuth;
+import zabra.network.tls.CurrentTls;
 import zabra.network.tls.NameRules;
 import zabra.network.tls.PortMode;
 import zabra.network.tls.StoreOptions;
@@ -104,7 +105,7 @@ public final class ClientSettings {
 
     /** Opens sessions with these settings. */
     public Connector connector() throws IOException {
-        return new Connector(sockets(), tls().isPresent(), login());
+        return new Connector(sockets(), usesTls(), login());
     }
 
     /**
@@ -120,7 +121,7 @@ public final class ClientSettings {
     public Optional<Sockets> tlsSockets(ServerConfig server) throws IOException {
         PortMode mode =
                 server.clientPort().isListening() ? server.tls().clientPort() : PortMode.TLS;
-        if (mode.takesTls() && tls().isPresent()) {
+        if (mode.takesTls() && usesTls()) {
             return Optional.of(sockets());
         }
         if (mode.takesPlain() || server.tls().clients().isEmpty()) {
@@ -141,31 +142,49 @@ public final class ClientSettings {
         return tlsDirectory != null || isSet(SSL + "hostnameVerification", true);
     }
 
-    /** The keys and trusted certificates; empty for plain text. */
-    public Optional<SSLContext> tls() throws IOException {
-        if (tlsDirectory != null) {
-            return Optional.of(context(secret("tls.crt"), secret("ca.crt")));
+    /** For a command that runs for weeks: each socket gets the certificates as they are then. */
+    public Sockets renewingSockets() throws IOException {
+        Optional<TlsOptions> options = usesTls() ? withKeys() : Optional.empty();
+        if (options.isEmpty()) {
+            return () -> sockets().make();
         }
-        return isSet("zookeeper.client.secure", false)
-                ? Optional.of(context(keyStore(), store("trustStore")))
-                : Optional.empty();
+        CurrentTls current = new CurrentTls(options.get());
+        return () -> Sockets.tls(current.context(), verifiesHostName()).make();
     }
 
-    private static SSLContext context(Optional<StoreOptions> keys, Optional<StoreOptions> trusted)
-            throws IOException {
-        if (keys.isEmpty()) {
-            return TlsContext.anonymous(trusted);
+    /** The keys and trusted certificates; empty for plain text. */
+    public Optional<SSLContext> tls() throws IOException {
+        if (!usesTls()) {
+            return Optional.empty();
         }
-        return TlsContext.read(
-                        new TlsOptions(
-                                keys.get(),
-                                trusted,
-                                List.of("TLSv1.3", "TLSv1.2"),
-                                List.of(),
-                                ClientAuth.NONE,
-                                NameRules.UNCHECKED,
-                                TlsOptions.Revocation.UNCHECKED))
-                .context();
+        Optional<TlsOptions> options = withKeys();
+        return Optional.of(
+                options.isPresent()
+                        ? TlsContext.read(options.get()).context()
+                        : TlsContext.anonymous(trusted()));
+    }
+
+    private boolean usesTls() {
+        return tlsDirectory != null || isSet("zookeeper.client.secure", false);
+    }
+
+    /** Empty if the client has no certificate. */
+    private Optional<TlsOptions> withKeys() throws IOException {
+        Optional<StoreOptions> keys = tlsDirectory != null ? secret("tls.crt") : keyStore();
+        Optional<StoreOptions> trusted = trusted();
+        return keys.map(own ->
+                new TlsOptions(
+                        own,
+                        trusted,
+                        List.of("TLSv1.3", "TLSv1.2"),
+                        List.of(),
+                        ClientAuth.NONE,
+                        NameRules.UNCHECKED,
+                        TlsOptions.Revocation.UNCHECKED));
+    }
+
+    private Optional<StoreOptions> trusted() throws IOException {
+        return tlsDirectory != null ? secret("ca.crt") : store("trustStore");
     }
 
     private Optional<StoreOptions> keyStore() throws IOException {
