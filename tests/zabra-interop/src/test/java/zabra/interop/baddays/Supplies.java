@@ -3,13 +3,13 @@ package zabra.interop.baddays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import zabra.interop.ensemble.NamespaceNetwork;
 import zabra.interop.ensemble.Namespaces;
+import zabra.interop.ensemble.SlowLink;
 import zabra.interop.server.Kdc;
 
 /**
@@ -20,22 +20,16 @@ final class Supplies implements AutoCloseable {
     static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
     private final Path directory;
+    private final Path slowNetwork;
     private final Map<Integer, String> logins = new HashMap<>();
     private Kdc kdc;
     private OldSnapshots snapshots;
 
     Supplies(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
-        compile(slowSync(), "-shared", "-fPIC");
-        compile(slowNetwork());
-    }
-
-    private static void compile(Path program, String... flags) throws IOException {
-        Path source = PROJECT.resolve("bench").resolve(program.getFileName() + ".c");
-        List<String> command =
-                new ArrayList<>(List.of("cc", "-o", program.toString(), source.toString()));
-        command.addAll(List.of(flags));
-        Namespaces.run(command);
+        String source = PROJECT.resolve("bench/slow-sync.c").toString();
+        Namespaces.run(List.of("cc", "-o", slowSync().toString(), source, "-shared", "-fPIC"));
+        slowNetwork = SlowLink.compile(directory);
     }
 
     Path slowSync() {
@@ -43,7 +37,7 @@ final class Supplies implements AutoCloseable {
     }
 
     Path slowNetwork() {
-        return directory.resolve("slow-network");
+        return slowNetwork;
     }
 
     synchronized Kdc kdc() throws IOException, KrbException {

@@ -55,6 +55,13 @@ public final class SlowLink implements AutoCloseable {
         }
     }
 
+    /** Compiles the program into that directory. The tests run in their module's directory. */
+    public static Path compile(Path directory) throws IOException {
+        Path program = directory.resolve("slow-network");
+        Namespaces.run(List.of("cc", "-o", program.toString(), "../../bench/slow-network.c"));
+        return program;
+    }
+
     /** New packets take the direct way again. Delayed packets still arrive. */
     public void bypass() throws IOException {
         run("ip rule delete iif lo lookup 7");

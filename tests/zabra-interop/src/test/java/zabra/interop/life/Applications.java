@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import zabra.interop.life.LatchLoad.Line;
 import zabra.interop.server.JavaCommand;
@@ -17,6 +18,9 @@ final class Applications {
 
     /** The canary's name for its session that moves between the servers. */
     static final String APPLICATION = "application";
+
+    /** An outage counts from the canary's last attempt, which may precede its cause. */
+    private static final long ROUND_MILLIS = 250;
 
     private final InstalledEnsemble ensemble;
     private final Program canary;
@@ -43,9 +47,10 @@ final class Applications {
         curator = ensemble.launch(site.command(Site.CLIENTS, command), "curator.log");
     }
 
-    /** Waits until each Curator client has written, and one has held the latch. */
+    /** Waits until each Curator client and the canary write, and a client has held the latch. */
     void awaitWork() {
         long now = System.currentTimeMillis();
+        ensemble.await("the canary writes", () -> writes(APPLICATION));
         ensemble.await("a client holds the latch", () -> !since(now, LatchLoad.TERM).isEmpty());
         for (int id = 0; id < LatchLoad.CLIENTS; id++) {
             String parent = LatchLoad.parent(id);
@@ -55,6 +60,19 @@ final class Applications {
                             since(now, LatchLoad.ACKNOWLEDGED).stream()
                                     .anyMatch(line -> line.text().startsWith(parent)));
         }
+    }
+
+    /** The canary announces an outage after three seconds, and reports it when it is over. */
+    private boolean writes(String place) throws IOException {
+        return lastTime("waiting", place) <= lastTime("outage", place);
+    }
+
+    private long lastTime(String kind, String place) throws IOException {
+        return canaryEvents(kind)
+                .filter(event -> event.path("place").asText().equals(place))
+                .mapToLong(event -> event.path("time").asLong())
+                .max()
+                .orElse(0);
     }
 
     /** Curator's events of that kind. */
@@ -68,18 +86,32 @@ final class Applications {
                 .map(Result::json);
     }
 
-    /** The longest outage that overlaps the period. The canary reports none below 250 ms. */
+    /**
+     * The longest outage that has begun in the period. The canary reports none below 250 ms. A
+     * pause of the canary counts, too, because it may hide an outage.
+     */
     Duration longestOutage(String place, long fromMillis, long toMillis) throws IOException {
-        return Duration.ofMillis(
-                canaryEvents("outage")
-                        .filter(event -> event.path("place").asText().equals(place))
-                        .filter(event -> event.path("time").asLong() >= fromMillis)
-                        .filter(event ->
-                                event.path("time").asLong() - event.path("durationMillis").asLong()
-                                        <= toMillis)
-                        .mapToLong(event -> event.path("durationMillis").asLong())
-                        .max()
-                        .orElse(0));
+        return longest(event -> event.path("place").asText().equals(place), fromMillis, toMillis);
+    }
+
+    /** The same for a session that has waited at any server without a disconnection. */
+    Duration longestStall(long fromMillis, long toMillis) throws IOException {
+        return longest(event -> event.path("reason").asText().isEmpty(), fromMillis, toMillis);
+    }
+
+    private Duration longest(Predicate<JsonNode> counts, long fromMillis, long toMillis)
+            throws IOException {
+        long longest = 0;
+        for (JsonNode event :
+                Stream.concat(canaryEvents("outage").filter(counts), canaryEvents("paused"))
+                        .toList()) {
+            long millis = event.path("durationMillis").asLong();
+            long begun = event.path("time").asLong() - millis;
+            if (begun >= fromMillis - ROUND_MILLIS && begun <= toMillis) {
+                longest = Math.max(longest, millis);
+            }
+        }
+        return Duration.ofMillis(longest);
     }
 
     /** The clients that have lost a session. The canary's clients have the names of its places. */

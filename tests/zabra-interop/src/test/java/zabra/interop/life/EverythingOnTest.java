@@ -83,7 +83,7 @@ final class EverythingOnTest {
         live();
         attempt("the guarantees", this::checkGuarantees);
         attempt("the restore", this::loseAllDisksAndRestore);
-        attempt("the logs", this::checkLogs);
+        attempt("the servers", this::checkServers);
         assertThat(problems).as("seed %d; see %s", SEED, directory).isEmpty();
     }
 
@@ -113,6 +113,10 @@ final class EverythingOnTest {
         audit.awaitHealth();
         long healthy = System.currentTimeMillis();
         applications.awaitWork();
+        long calm = System.currentTimeMillis();
+        attempt(
+                "the sessions in: " + name,
+                () -> checkSessions(begun, name.equals(Faults.LONG_CUT)));
         attempt("the calm minute after: " + name, () -> audit.staysHealthy(CALM));
         attempt("the healthy status after: " + name, audit::killAServerThatMayStop);
         audit.awaitHealth();
@@ -127,8 +131,9 @@ final class EverythingOnTest {
                 applications.longestOutage(Applications.APPLICATION, begun, ended).toMillis());
         for (Tasks.Period period : tasks.takePeriods()) {
             attempt("the outage of: " + name, () -> checkOutage(period));
+            attempt("the warnings after: " + name, () -> assertThat(period.warnings()).isEmpty());
         }
-        attempt("the sessions of: " + name, () -> checkSessions(name, begun));
+        attempt("the sessions after: " + name, () -> checkSessions(calm, false));
     }
 
     private void attempt(String what, Step.Action action) throws Exception {
@@ -141,6 +146,9 @@ final class EverythingOnTest {
     }
 
     private void checkOutage(Tasks.Period period) throws IOException {
+        assertThat(applications.longestStall(period.from(), period.to()))
+                .as("a connected session, from %tT to %tT", period.from(), period.to())
+                .isLessThan(PLANNED_OUTAGE_MAX);
         for (String place : List.of(Applications.ENSEMBLE, Applications.APPLICATION)) {
             assertThat(applications.longestOutage(place, period.from(), period.to()))
                     .as("%s, from %tT to %tT", place, period.from(), period.to())
@@ -149,10 +157,11 @@ final class EverythingOnTest {
     }
 
     /** One session of the canary stays at each machine, so it expires when that machine leaves. */
-    private void checkSessions(String step, long begun) throws IOException {
-        List<String> expired = new ArrayList<>(applications.expiredSince(begun));
-        if (step.equals(Faults.LONG_CUT)) {
-            assertThat(expired).contains(Applications.APPLICATION, "client 0");
+    private void checkSessions(long since, boolean mustExpire) throws IOException {
+        List<String> expired = new ArrayList<>(applications.expiredSince(since));
+        if (mustExpire) {
+            assertThat(expired)
+                    .contains(Applications.APPLICATION, "client 0", "client 1", "client 2");
             return;
         }
         SecuredEnsemble.MACHINES.stream()
@@ -213,8 +222,9 @@ final class EverythingOnTest {
                 .isEmpty();
     }
 
-    /** An error would wake somebody, and none of the steps needs that. */
-    private void checkLogs() throws Exception {
+    /** A crash or an error would wake somebody, and none of the steps needs that. */
+    private void checkServers() throws Exception {
+        assertThat(ensemble.endedByThemselves()).isEmpty();
         String errors = "cat ../*/server.log | grep ' ERROR ' || true";
         assertThat(ensemble.type(Site.CLIENTS, errors)).isEmpty();
     }

@@ -29,7 +29,7 @@ final class InstalledEnsemble {
     private final IntFunction<Map<String, String>> variables;
     private final List<Integer> members = new ArrayList<>(List.of(1, 2, 3));
     private final Map<Integer, Program> servers = new HashMap<>();
-    private final List<Process> launched = new ArrayList<>();
+    private final List<Program> launched = new ArrayList<>();
 
     /**
      * @param variables the environment of each machine
@@ -108,8 +108,12 @@ final class InstalledEnsemble {
     /** The log lies in the directory of the command's machine. */
     Program launch(ProcessBuilder command, String log) throws IOException {
         Program program = new Program(command, command.directory().toPath().resolve(log));
-        launched.add(program.process());
+        launched.add(program);
         return program;
+    }
+
+    List<Program> endedByThemselves() {
+        return launched.stream().filter(Program::hasEndedByItself).toList();
     }
 
     int leader() throws IOException {
@@ -166,8 +170,8 @@ final class InstalledEnsemble {
     }
 
     void end() throws Exception {
-        for (Process process : launched) {
-            process.destroyForcibly().waitFor();
+        for (Program program : launched) {
+            program.kill();
         }
         site.close();
     }

@@ -15,6 +15,7 @@ final class Program {
     private final Path log;
     private final List<String> lines = new ArrayList<>();
     private long position;
+    private boolean isEnded;
 
     Program(ProcessBuilder command, Path log) throws IOException {
         this.log = log;
@@ -28,12 +29,24 @@ final class Program {
 
     /** Sends SIGTERM, and returns the exit code. */
     int stop() throws InterruptedException {
+        isEnded = true;
         process.destroy();
         return process.waitFor();
     }
 
     void kill() throws InterruptedException {
+        isEnded = true;
         process.destroyForcibly().waitFor();
+    }
+
+    /** Whether the process has ended without {@link #stop} or {@link #kill}. */
+    boolean hasEndedByItself() {
+        return !isEnded && !process.isAlive();
+    }
+
+    @Override
+    public String toString() {
+        return log.toString();
     }
 
     /** The complete lines so far. */

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import zabra.interop.ensemble.Namespaces;
 import zabra.interop.ensemble.SlowLink;
 
 /**
@@ -72,6 +71,7 @@ final class SecuredEnsemble {
 
     SecuredEnsemble(Path installed, Path directory) throws Exception {
         this.directory = directory;
+        // The site's own TLS has ZooKeeper's key stores, and the manual recommends the tls keys.
         site = new Site(directory, Protection.PASSWORDS);
         ensemble = new InstalledEnsemble(installed, directory, site, this::variables);
     }
@@ -89,8 +89,7 @@ final class SecuredEnsemble {
     }
 
     void begin() throws Exception {
-        Path program = directory.resolve("slow-network");
-        Namespaces.run(List.of("cc", "-o", program.toString(), "../../bench/slow-network.c"));
+        Path program = SlowLink.compile(directory);
         for (int id : MACHINES) {
             links.add(new SlowLink(site.network(), id, program, DELAY, 0));
         }
@@ -108,7 +107,9 @@ final class SecuredEnsemble {
             startBackup(id);
         }
         ensemble.awaitServers();
-        assertThat(links.getFirst().forwarded()).as("delayed packets").isPositive();
+        for (int id : ensemble.members()) {
+            assertThat(links.get(id - 1).forwarded()).as("delayed packets of " + id).isPositive();
+        }
         applyRules("");
     }
 

@@ -12,6 +12,7 @@ import zabra.interop.baddays.Time;
 
 /** Asks {@code zabra status}, and tests its answers. */
 final class StatusAudit {
+    private static final String SAVED_COPY = "saved-copy";
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final InstalledEnsemble ensemble;
@@ -68,6 +69,14 @@ final class StatusAudit {
                 .isZero();
     }
 
+    /** A task needs no time to heal. Only a kill between its parts may have left a saved copy. */
+    List<JsonNode> warnings() throws Exception {
+        return status().open().stream()
+                .filter(one -> !one.path("id").asText().equals(SAVED_COPY))
+                .filter(one -> !one.path("severity").asText().equals("unknown"))
+                .toList();
+    }
+
     /** The only help that the ensemble gets is the advice for a saved copy. */
     void awaitHealth() {
         ensemble.awaitServers();
@@ -78,7 +87,7 @@ final class StatusAudit {
                     () -> {
                         last.set(status());
                         if (last.get().open().stream()
-                                .anyMatch(one -> one.path("id").asText().equals("saved-copy"))) {
+                                .anyMatch(one -> one.path("id").asText().equals(SAVED_COPY))) {
                             deleteSavedCopies();
                         }
                         Time.pass(
@@ -98,7 +107,7 @@ final class StatusAudit {
     }
 
     void staysHealthy(Duration length) throws Exception {
-        for (long i = 0; i < length.dividedBy(PAUSE); i++) {
+        for (long i = 0; i < Math.max(1, length.dividedBy(PAUSE)); i++) {
             Time.pass(PAUSE);
             Result status = status();
             assertThat(status.exitCode())

@@ -1,5 +1,8 @@
 package zabra.interop.life;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,8 +15,11 @@ import java.util.Random;
  * that may stop is killed.
  */
 final class Tasks {
-    /** The time of a planned action, in milliseconds since 1970. */
-    record Period(long from, long to) {}
+    /**
+     * The time of a planned action, in milliseconds since 1970, and the warnings of the status
+     * right after it.
+     */
+    record Period(long from, long to, List<JsonNode> warnings) {}
 
     private final SecuredEnsemble machines;
     private final InstalledEnsemble ensemble;
@@ -55,7 +61,7 @@ final class Tasks {
     private void planned(Step.Action action) throws Exception {
         long from = System.currentTimeMillis();
         action.run();
-        periods.add(new Period(from, System.currentTimeMillis()));
+        periods.add(new Period(from, System.currentTimeMillis(), audit.warnings()));
     }
 
     private int anyMember() {
@@ -69,7 +75,9 @@ final class Tasks {
 
     private void reloadSetting() throws Exception {
         machines.raiseConnectionLimit();
-        ensemble.type(anyMember(), "zabra reload zoo.cfg --all");
+        assertThat(ensemble.type(anyMember(), "zabra reload zoo.cfg --all").lines())
+                .filteredOn(line -> line.matches(" *applied +maxClientCnxns.*"))
+                .hasSameSizeAs(ensemble.members());
     }
 
     private void changeRules() throws Exception {
@@ -79,6 +87,7 @@ final class Tasks {
     private void moveLeader() throws Exception {
         int follower = ensemble.membersWithLeaderLast().getFirst();
         ensemble.type(anyMember(), "zabra ensemble lead " + follower + " zoo.cfg");
+        assertThat(ensemble.leader()).isEqualTo(follower);
     }
 
     private void restartAll() throws Exception {
@@ -179,11 +188,11 @@ final class Tasks {
         machines.prepareSuccessor(old, id);
         ensemble.start(id);
         machines.startBackup(id);
-        ensemble.removeMember(old);
         ensemble.type(
-                anyMember(),
+                ensemble.members().stream().filter(each -> each != old).findFirst().orElseThrow(),
                 "zabra ensemble replace %d '%s' zoo.cfg --timeout 2m"
                         .formatted(old, ensemble.site().line(id)));
+        ensemble.removeMember(old);
         ensemble.addMember(id);
         ensemble.server(old).stop();
         machines.kill(old);
