@@ -39,14 +39,16 @@ final class StatusAudit {
     }
 
     /**
-     * If the status lets a serving server stop, this method kills that server, lets a new client
-     * write, and starts the server again. It does not wait until the server serves.
+     * If the status lets a serving server stop or fail, this method kills that server, lets a new
+     * client write, and starts the server again. It does not wait until the server serves.
      */
     void killAServerThatMayStop() throws Exception {
         Result status = status();
         List<Integer> allowed = new ArrayList<>();
-        for (JsonNode server : Result.json(status.output()).path("servers")) {
-            if (server.path("mayStop").asText().equals("yes")
+        JsonNode answer = Result.json(status.output());
+        boolean anyMayFail = status.exitCode() == 0 && answer.path("mayFail").asInt() > 0;
+        for (JsonNode server : answer.path("servers")) {
+            if ((anyMayFail || server.path("mayStop").asText().equals("yes"))
                     && List.of("leader", "follower").contains(server.path("mode").asText())) {
                 allowed.add(server.path("id").asInt());
             }
