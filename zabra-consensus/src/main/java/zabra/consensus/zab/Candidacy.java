@@ -38,10 +38,15 @@ final class Candidacy {
     /**
      * How long an elected server waits until a quorum has accepted its epoch. That takes no
      * transfer of data, and after a split election it never happens. So the wait begins at
-     * syncLimit, and doubles up to initLimit.
+     * syncLimit or {@link ZabOptions.Timing#stallMillis}, whichever is shorter, and doubles up to
+     * initLimit.
      */
     int discoveryTicks(ZabOptions.Timing timing) {
-        return (int) Math.min(timing.initLimit(), (long) timing.syncLimit() << timeouts);
+        long first =
+                Math.min(
+                        timing.syncLimit(),
+                        Math.ceilDiv(timing.stallMillis(), timing.tickMillis()));
+        return (int) Math.min(timing.initLimit(), first << timeouts);
     }
 
     void timedOut() {

@@ -18,12 +18,6 @@ final class LeaderWatch {
     /** A leader that is busy, or sends but does not hear a quorum, gets this many timeouts. */
     private static final int UNCONFIRMED_TIMEOUTS = 4;
 
-    /** Shorter than the longest session timeout, and as long as the usual syncLimit or longer. */
-    private static final int DEAD_LINK_TICKS = 10;
-
-    /** With a short tick, TCP still gets this long to repeat lost packets. */
-    private static final int DEAD_LINK_MILLIS_MIN = 4_000;
-
     /** What another voter has said counts for this many heartbeats. */
     private static final int REPORT_HEARTBEATS = 3;
 
@@ -136,8 +130,8 @@ final class LeaderWatch {
      * connection. Reads go on meanwhile, so no client would leave this server for its writes.
      */
     boolean isLinkDead() {
-        long limit = (long) DEAD_LINK_TICKS * member.options().timing().tickMillis();
-        return isLinkDelayed() && pace.running() - heardAt >= Math.max(limit, DEAD_LINK_MILLIS_MIN);
+        return isLinkDelayed()
+                && pace.running() - heardAt >= member.options().timing().stallMillis();
     }
 
     private void renew(long repliedAt, int ageMillis) {

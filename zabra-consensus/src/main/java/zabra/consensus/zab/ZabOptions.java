@@ -52,6 +52,19 @@ public record ZabOptions(
         /** A leader may miss this many heartbeats. */
         static final int HEARTBEATS_PER_TIMEOUT = 5;
 
+        /**
+         * Shorter than the longest session timeout, and as long as the usual syncLimit or longer.
+         */
+        private static final int STALL_TICKS = 10;
+
+        /** With a short tick, TCP still gets this long to repeat lost packets. */
+        private static final int STALL_MILLIS_MIN = 4_000;
+
+        /** A high syncLimit is meant for much data. A wait for which no data flows ends sooner. */
+        long stallMillis() {
+            return Math.max((long) STALL_TICKS * tickMillis, STALL_MILLIS_MIN);
+        }
+
         /** The time between a leader's pings. The shortest session, of two ticks, needs several. */
         int heartbeatMillis() {
             return Math.max(1, Math.min(failoverMillis, tickMillis) / HEARTBEATS_PER_TIMEOUT);

@@ -23,6 +23,12 @@ final class ServingState {
      */
     private static final int ELECTION_MILLIS_MIN = 2_000;
 
+    /**
+     * The longest usual session timeout. Under a higher syncLimit, nothing else would end the wait
+     * of a local session, which needs no lease.
+     */
+    private static final int HOLD_TICKS_MAX = 20;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Clock clock;
@@ -69,8 +75,9 @@ final class ServingState {
         readOnlyAllowed = !alone && ensemble.clients().readOnly();
         awaitsCopy = !alone && ensemble.state().lastLogged() < 0;
         electionMillis = Math.max(ELECTION_MILLIS_MIN, tickMillis);
+        long syncMillis = alone ? 0 : ensemble.options().timing().syncMillis();
         holdMillisMax =
-                Math.max(electionMillis, alone ? 0 : ensemble.options().timing().syncMillis());
+                Math.max(electionMillis, Math.min(syncMillis, (long) HOLD_TICKS_MAX * tickMillis));
     }
 
     /** Once, before the first event. The parts are made later, because they read the mode. */
