@@ -123,8 +123,8 @@ public final class MemberProofs {
                                             + ": "
                                             + problem
                                             + ". If the new settings are right, check that the"
-                                            + " other server runs Zabra 0.5.0 or later, and has"
-                                            + " taken the step before.");
+                                            + " other server is up, runs Zabra 0.5.0 or later, and"
+                                            + " has taken the step before.");
                         }
                     });
         }
