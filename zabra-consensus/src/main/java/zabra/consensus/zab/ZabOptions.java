@@ -60,7 +60,10 @@ public record ZabOptions(
         /** With a short tick, TCP still gets this long to repeat lost packets. */
         private static final int STALL_MILLIS_MIN = 4_000;
 
-        /** A high syncLimit is meant for much data. A wait for which no data flows ends sooner. */
+        /**
+         * How long a server waits while no data flows. A higher syncLimit is meant for large
+         * transfers.
+         */
         long stallMillis() {
             return Math.max((long) STALL_TICKS * tickMillis, STALL_MILLIS_MIN);
         }

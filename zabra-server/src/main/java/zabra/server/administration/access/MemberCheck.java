@@ -40,7 +40,10 @@ final class MemberCheck {
         int failures;
         long nextMillis = Long.MIN_VALUE;
 
-        /** Of the members at the last call. New members may tell the address of the server. */
+        /**
+         * The version of the membership at the last call. A later one may have the server's
+         * address.
+         */
         long version;
     }
 
