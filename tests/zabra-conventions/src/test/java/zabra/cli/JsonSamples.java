@@ -81,6 +81,8 @@ final class JsonSamples {
             get (no path, exit 2): -s SERVER
             shell (stat): -s SERVER stat /app
             shell (ACL): -s SERVER getAcl /app
+            certificates (new authority): ~/certs --authority add
+            canary (summary): --duration=1ms --state ~/canary.json -s SERVER
             access (watch): watch -s SERVER
             """;
 

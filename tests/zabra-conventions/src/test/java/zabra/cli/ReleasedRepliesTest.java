@@ -25,7 +25,7 @@ import zabra.json.JsonRecords;
 /**
  * A released reply can still be read, and its fields keep their names and types. The samples have
  * every field, also those that a healthy server leaves out. For a new release, run {@link #main},
- * and store the output in a new file.
+ * and store the new lines of its output in a new file.
  */
 final class ReleasedRepliesTest {
     private static Map<String, Class<? extends Record>> replies() {
@@ -37,8 +37,12 @@ final class ReleasedRepliesTest {
 
     /** Each line has an operation, a colon and its reply. */
     static Stream<String> released() throws IOException, URISyntaxException {
-        Path file = Path.of(ReleasedRepliesTest.class.getResource("replies-4bc40b2.txt").toURI());
-        return Files.readAllLines(file).stream();
+        List<String> lines = new ArrayList<>();
+        for (String name : List.of("replies-4bc40b2.txt", "replies-7d51370.txt")) {
+            Path file = Path.of(ReleasedRepliesTest.class.getResource(name).toURI());
+            lines.addAll(Files.readAllLines(file));
+        }
+        return lines.stream();
     }
 
     @ParameterizedTest(name = "[{index}]")
