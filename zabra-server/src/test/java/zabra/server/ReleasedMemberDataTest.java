@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.network.client.ClientPortOptions;
 import zabra.peer.durable.RecoveredMembership;
 import zabra.protocol.ErrorCode;
@@ -26,11 +27,13 @@ import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.MembershipFiles;
 import zabra.storage.NewestLog;
+import zabra.storage.ReplacedData;
 
 /**
  * Each release has left a sample: the data directory of a voter after two epochs, and a backup of
  * it. Every later version must open both. The log of f83ddda has the move of a session. From
- * 4bc40b2 on, the directory has a record of the log.
+ * 4bc40b2 on, the directory has a record of the log. The voter of 7d51370 has dropped the znode
+ * /lost, and its saved copy is still in the files {@code replacing-*}.
  */
 class ReleasedMemberDataTest {
     @TempDir Path data;
@@ -50,7 +53,15 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3", "f83ddda, 3", "e032105, 0", "4bc40b2, 0"})
+    @CsvSource({
+        "c3034e4, 0",
+        "80b47c2, 1",
+        "18408dc, 3",
+        "f83ddda, 3",
+        "e032105, 0",
+        "4bc40b2, 0",
+        "7d51370, 0"
+    })
     void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
         FileSystemDisk disk = copyData(release);
         assertThat(new EpochFiles(disk).load(0)).isEqualTo(new EpochFiles.Epochs(2, 2));
@@ -70,7 +81,8 @@ class ReleasedMemberDataTest {
         "18408dc, 0x200000007",
         "f83ddda, 0x200000003",
         "e032105, 0x200000003",
-        "4bc40b2, 0x200000003"
+        "4bc40b2, 0x200000003",
+        "7d51370, 0x200000006"
     })
     void itsBackupIsRestored(String release, long lastZxid) throws Exception {
         FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
@@ -80,9 +92,10 @@ class ReleasedMemberDataTest {
         assertServed();
     }
 
-    @Test
-    void itsRecordOfTheLogShowsALostLog() throws Exception {
-        FileSystemDisk disk = copyData("4bc40b2");
+    @ParameterizedTest
+    @ValueSource(strings = {"4bc40b2", "7d51370"})
+    void itsRecordOfTheLogShowsALostLog(String release) throws Exception {
+        FileSystemDisk disk = copyData(release);
         assertThat(NewestLog.findLoss(disk, disk)).isEmpty();
         Files.delete(data.resolve("version-2/log.100000001"));
         Files.delete(data.resolve("version-2/log.200000001"));
@@ -97,6 +110,33 @@ class ReleasedMemberDataTest {
                 new FileSystemDisk(sample("80b47c2").resolve("data/version-2"), false);
         assertThat(NewestLog.findLoss(disk, otherLogs).orElseThrow())
                 .hasMessageContaining("not the log.200000001 that this server has written");
+    }
+
+    /** Only {@code replacing-1.tail} has the transaction that created /lost. */
+    @Test
+    void itsLinkedFilesBecomeAWholeSavedCopy(@TempDir Path copies) throws Exception {
+        FileSystemDisk disk = copyData("7d51370");
+        FileSystemDisk home = new FileSystemDisk(copies, false);
+        List<String> warnings = new ArrayList<>();
+        new ReplacedData(disk, disk, home, warnings::add, Runnable::run).finishLater();
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith("The leader does not have the transactions after 0x100000012.");
+        assertThat(disk.list()).noneMatch(name -> name.startsWith("replacing-"));
+
+        Files.move(data.resolve("version-2"), data.resolve("joined"));
+        FileSystemDisk restored = new FileSystemDisk(data.resolve("version-2"), true);
+        Path copy = copies.resolve(ReplacedData.copies(home).getFirst().name());
+        try (InputStream in = Files.newInputStream(copy)) {
+            assertThat(Backup.restore(in, restored, restored).lastZxid()).isEqualTo(0x100000013L);
+        }
+        try (ZabraServer server = ZabraServer.start(config());
+                WireClient client = WireClient.open(server.clientPort())) {
+            assertThat(client.exists("/n14")).isZero();
+            assertThat(client.exists("/lost")).isZero();
+            assertThat(client.exists("/later0")).isEqualTo(ErrorCode.NONODE.code());
+        }
     }
 
     private ServerConfig config(String... more) throws Exception {
