@@ -10,9 +10,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ZabraClient;
+import zabra.json.JsonReader;
 import zabra.server.ZabraServer;
+import zabra.tools.canary.StateFile;
 
 /**
  * Files that release 18408dc wrote. A server with a limit and 30 znodes in /app was backed up,
@@ -21,6 +24,8 @@ import zabra.server.ZabraServer;
  * in /app, its encrypted store with a merged log, and an encrypted archive. In {@code e032105} is a
  * server with two znodes in /app, a limit, access rules for /locked and their record, and its store
  * and its export. {@code 4bc40b2} has the same, and a directory of {@code zabra certificates}.
+ * {@code 7d51370} has such a directory after {@code --authority add}, and the state file of a
+ * canary with the data of its server.
  */
 final class ReleasedFilesTest {
     private static final String REAL_SERIES = "server-20261226T133845556Z";
@@ -60,6 +65,18 @@ final class ReleasedFilesTest {
                 "admin.enableServer=false",
                 "preAllocSize=64",
                 "DigestAuthenticationProvider.superDigest=" + SUPER_DIGEST);
+    }
+
+    private ZabraServer startWithTls(String directory) throws Exception {
+        Path own = home.resolve(directory);
+        return TestServer.start(
+                home.resolve("new"),
+                "admin.enableServer=false",
+                "preAllocSize=64",
+                "clientPort=2181",
+                "tls.certificate=" + own.resolve("tls.crt"),
+                "tls.key=" + own.resolve("tls.key"),
+                "tls.authority=" + own.resolve("ca.crt"));
     }
 
     private static ZabraClient connect(ZabraServer server) throws Exception {
@@ -186,16 +203,7 @@ final class ReleasedFilesTest {
     void itsCertificatesAreUsedExtendedAndRenewed() throws Exception {
         copy("4bc40b2/certs", home.resolve("certs"));
         Files.writeString(home.resolve("zoo.cfg"), "");
-        Path own = home.resolve("certs/server");
-        try (ZabraServer server =
-                TestServer.start(
-                        home.resolve("new"),
-                        "admin.enableServer=false",
-                        "preAllocSize=64",
-                        "clientPort=2181",
-                        "tls.certificate=" + own.resolve("tls.crt"),
-                        "tls.key=" + own.resolve("tls.key"),
-                        "tls.authority=" + own.resolve("ca.crt"))) {
+        try (ZabraServer server = startWithTls("certs/server")) {
             String as = " -s 127.0.0.1:" + server.clientPort() + " --tls ~/certs/";
             run(0, "create /a one" + as + "alice");
             assertThat(run(0, "certificates ~/zoo.cfg ~/certs --client bob").out())
@@ -207,6 +215,50 @@ final class ReleasedFilesTest {
                     .containsPattern("renewed .*server: ")
                     .containsPattern("renewed .*alice: ");
             assertThat(run(0, "get /a" + as + "alice").out()).contains("two");
+        }
+    }
+
+    /** The release wrote this sample with the same other constants, so that it does not expire. */
+    @Test
+    void itsReplacementOfTheAuthorityIsFinished() throws Exception {
+        copy("7d51370/certs", home.resolve("old"));
+        copy("7d51370/certs", home.resolve("certs"));
+        run(0, "certificates ~/certs --authority switch");
+        assertThat(home.resolve("certs/ca.key"))
+                .hasSameBinaryContentAs(home.resolve("old/ca.next.key"));
+        try (ZabraServer server = startWithTls("old/server")) {
+            String as = " -s 127.0.0.1:" + server.clientPort() + " --tls ~/";
+            run(0, "create /a one" + as + "old/alice");
+            run(0, "set /a two" + as + "certs/alice");
+        }
+        run(0, "certificates ~/certs --authority remove");
+        try (ZabraServer server = startWithTls("certs/server")) {
+            String as = " -s 127.0.0.1:" + server.clientPort() + " --tls ~/";
+            assertThat(run(0, "get /a" + as + "certs/alice").out()).contains("two");
+        }
+    }
+
+    @Test
+    void theStateOfItsCanaryKeepsEveryField() throws Exception {
+        copy("7d51370/canary", home.resolve("c"));
+        Path file = home.resolve("c/zabra-canary.json");
+        Object released = JsonReader.read(Files.readString(file));
+        // This writes the file again.
+        try (StateFile opened = StateFile.open(file, "/zabra-canary", List.of("127.0.0.1:21301"))) {
+            assertThat(opened.state().lastWrites()).hasSize(2);
+        }
+        assertThat(JsonReader.read(Files.readString(file))).isEqualTo(released);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c/data, 0, No guarantee was broken.", "empty, 3, BROKEN"})
+    void theLastWritesOfItsCanaryAreChecked(String data, int code, String said) throws Exception {
+        copy("7d51370/canary", home.resolve("c"));
+        try (ZabraServer server = start(data)) {
+            String canary = "canary --duration=1ms --state ~/c/zabra-canary.json -s 127.0.0.1:";
+            assertThat(run(code, canary + server.clientPort()).out())
+                    .contains(said)
+                    .doesNotContain("Somebody");
         }
     }
 
