@@ -346,4 +346,28 @@ final class SessionScenariosTest {
             assertThat(client.isConnected()).isTrue();
         }
     }
+
+    /**
+     * The follower answers under its lease while its last reply is on the way. That reply arrives
+     * when the client seems to have been silent for long.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 400, 800, 1_200, 1_600})
+    void aLateReportDoesNotShowThatAClientWasSilent(int millisIntoTick) {
+        ensemble.run(millisIntoTick);
+        ScriptedClient holder = ensemble.connect(low, 12_000);
+        ensemble.complete(holder.createEphemeral("/lock"));
+        ensemble.run(3_500);
+        ensemble.network().cut(low.name(), leader.name());
+        ensemble.run(300);
+        ensemble.network().cut(leader.name(), low.name());
+        ensemble.run(3_100);
+        ensemble.complete(holder.get("/lock", false));
+        low.pause(60_000_000);
+        ensemble.run(1_600);
+        ensemble.network().mendAll();
+
+        ensemble.await("the lock ends", () -> leader.tree().ephemeralCount() == 0);
+        assertThat(holder.isConnected()).isFalse();
+    }
 }

@@ -307,23 +307,24 @@ final class Broadcast {
     }
 
     private void answered(LearnerState learner, PingReply reply) throws Breach {
-        long answered = learner.answered(reply.zxid());
-        if (answered == 0) {
+        if (!learner.answered(reply.zxid())) {
             throw new Breach(
                     "it answered a ping that was not sent, of " + Zxid.toString(reply.zxid()));
         }
         countAnswer(learner);
-        long newerMillis = learner.reports().onLink(answered, round, member.now());
-        member.effects().touched(learner.sid(), reply.touches(), newerMillis);
+        member.effects().touched(learner.sid(), reply.touches(), learner.askedMillis());
         leases.grantOnLink(learner, nextPing);
     }
 
     /** A serving learner has answered a ping on the election connection. */
     void answered(LearnerState learner, LeaseMessage.Reply reply) {
-        long newerMillis = learner.reports().onElection(reply.round(), round, member.now());
-        member.effects().touched(learner.sid(), reply.touches(), newerMillis);
-        if (reply.round() > LeaseMessage.Reply.MORE_FOLLOWS && reply.round() <= round) {
-            learner.answeredRound(reply.round());
+        boolean complete =
+                reply.round() > LeaseMessage.Reply.MORE_FOLLOWS && reply.round() <= round;
+        if (complete) {
+            learner.answeredOnElection(reply.round());
+        }
+        member.effects().touched(learner.sid(), reply.touches(), learner.askedMillis());
+        if (complete) {
             countAnswer(learner);
             leases.grant(learner, reply.round());
         }

@@ -19,9 +19,6 @@ import zabra.protocol.quorum.SessionTouch;
  * reported as done, all earlier ones are on disk. A step that fails ends the process.
  */
 public interface EnsembleEffects extends Effects, HandoverEffects {
-    /** For {@link #touched}: the report is the newest one. */
-    long NO_REPORT = Long.MIN_VALUE;
-
     /**
      * For {@link #leaseRenewed}: the fast failover is off, so clients are answered without a lease.
      */
@@ -163,10 +160,9 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /**
      * The sessions that a learner has heard from. Only while serving as leader.
      *
-     * @param newerMillis when a report arrived that the learner may have sent after this one, or
-     *     {@link #NO_REPORT}
+     * @param askedMillis when this server sent the newest ping that the learner has answered
      */
-    void touched(long sid, List<SessionTouch> touches, long newerMillis);
+    void touched(long sid, List<SessionTouch> touches, long askedMillis);
 
     /**
      * At that time no later leader was established, and the leader has all that this server had

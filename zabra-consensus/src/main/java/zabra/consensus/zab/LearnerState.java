@@ -50,8 +50,9 @@ final class LearnerState implements Leader.Learner {
 
     private final LearnerLease lease = new LearnerLease();
     private final ArrayDeque<SentPing> pings = new ArrayDeque<>();
-    private final ReportArrivals reports = new ReportArrivals();
-    private long answeredRound;
+
+    /** The newest ping that it has answered, on either connection. */
+    private SentPing answered = new SentPing(0, 0, Long.MIN_VALUE);
 
     LearnerState(Link link, Roster roster, long now) {
         this.link = link;
@@ -275,35 +276,40 @@ final class LearnerState implements Leader.Learner {
     }
 
     /**
-     * It answered its oldest ping.
+     * It answered its oldest ping, on the link.
      *
      * @param zxid the one in the answer
-     * @return the round of that ping; 0 if there was no such ping with that zxid
+     * @return false if there was no such ping with that zxid
      */
-    long answered(long zxid) {
+    boolean answered(long zxid) {
         SentPing ping = pings.poll();
         if (ping == null || ping.zxid != zxid) {
-            return 0;
+            return false;
         }
-        answeredRound(ping.round);
-        return ping.round;
+        noteAnswer(ping);
+        return true;
     }
 
-    ReportArrivals reports() {
-        return reports;
+    /** It answered the ping of that round on the election connection. */
+    void answeredOnElection(long round) {
+        pings.stream().filter(ping -> ping.round == round).findFirst().ifPresent(this::noteAnswer);
+    }
+
+    private void noteAnswer(SentPing ping) {
+        answered = ping.round > answered.round ? ping : answered;
     }
 
     LearnerLease lease() {
         return lease;
     }
 
-    /** It answered the ping of that round, on either connection. */
-    void answeredRound(long round) {
-        answeredRound = Math.max(answeredRound, round);
-    }
-
     /** The newest round of pings that it has answered; 0 before the first. */
     long answeredRound() {
-        return answeredRound;
+        return answered.round;
+    }
+
+    /** When that ping was sent. The reply was made then or later. */
+    long askedMillis() {
+        return answered.sentMillis;
     }
 }

@@ -411,7 +411,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     }
 
     @Override
-    public void touched(long learner, List<SessionTouch> touches, long newerMillis) {}
+    public void touched(long learner, List<SessionTouch> touches, long askedMillis) {}
 
     @Override
     public void learnerLost(Link link, LostLearner lost) {}

@@ -488,7 +488,7 @@ final class Ensemble {
         }
 
         @Override
-        public void touched(long learner, List<SessionTouch> touches, long newerMillis) {}
+        public void touched(long learner, List<SessionTouch> touches, long askedMillis) {}
 
         @Override
         public void learnerLost(Link link, LostLearner learner) {

@@ -120,6 +120,20 @@ final class LeasesTest {
         assertThat(leader.asked()).containsExactly("link1 " + new Lease(100));
     }
 
+    @Test
+    void aLateReplyProvesOnlyTheTimeOfItsPing() {
+        long pinged = leader.now();
+        leader.passStepwise(3 * HEARTBEAT);
+        first.says(REPLY);
+        assertThat(leader.reportAskedMillis).isEqualTo(pinged);
+
+        leader.zab.onLeaseMessage(1, new LeaseMessage.Reply(2, 4, List.of()));
+        long newer = leader.reportAskedMillis;
+        assertThat(newer).isStrictlyBetween(pinged, leader.now());
+        first.says(REPLY);
+        assertThat(leader.reportAskedMillis).isEqualTo(newer);
+    }
+
     /** Here the shortest session has a lease of little more than three heartbeats. */
     @Test
     void aShortLeaseDoesNotWait() {

@@ -442,8 +442,12 @@ final class Recorder implements EnsembleEffects {
         asked.add("from " + from + " " + message.getClass().getSimpleName());
     }
 
+    /** What the last call of {@link #touched} has said. */
+    long reportAskedMillis;
+
     @Override
-    public void touched(long learner, List<SessionTouch> touches, long newerMillis) {
+    public void touched(long learner, List<SessionTouch> touches, long askedMillis) {
+        reportAskedMillis = askedMillis;
         if (!touches.isEmpty()) {
             asked.add("touched " + touches.size());
         }

@@ -73,7 +73,7 @@ final class LeaderSessions {
         SessionReporter learner = learners.get(sid);
         if (learner == null) {
             learner = new SessionReporter();
-            learner.reported(clock.monotonicMillis());
+            learner.reported(Long.MIN_VALUE, clock.monotonicMillis());
             learners.put(sid, learner);
         }
         return learner;
@@ -135,9 +135,9 @@ final class LeaderSessions {
     }
 
     /** See {@link zabra.consensus.zab.EnsembleEffects#touched}. */
-    void touched(long sid, List<SessionTouch> touches, long newerMillis) {
+    void touched(long sid, List<SessionTouch> touches, long askedMillis) {
         SessionReporter learner = learner(sid);
-        learner.reported(clock.monotonicMillis(), newerMillis);
+        learner.reported(askedMillis, clock.monotonicMillis());
         for (SessionTouch touch : touches) {
             SessionTracker.Session session = tracker.get(touch.sessionId());
             if (session != null) {

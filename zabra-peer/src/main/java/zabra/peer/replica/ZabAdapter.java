@@ -387,8 +387,8 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
-    public void touched(long learner, List<SessionTouch> touches, long newerMillis) {
-        parts.leaderSessions().touched(learner, touches, newerMillis);
+    public void touched(long learner, List<SessionTouch> touches, long askedMillis) {
+        parts.leaderSessions().touched(learner, touches, askedMillis);
     }
 
     @Override

@@ -1,30 +1,32 @@
 package zabra.tree.session;
 
-/** Another server that tells the leader which of its sessions are active. Replica thread only. */
+/**
+ * Another server that tells the leader which of its sessions are active. A report may be late, so
+ * the leader knows only that it was made between the ping and the arrival. Replica thread only.
+ */
 public final class SessionReporter {
-    private long reportedMillis;
-    private long newerMillis = Long.MIN_VALUE;
+    private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
-    /** A report has come, perhaps an empty one. */
-    public void reported(long nowMillis) {
-        reported(nowMillis, Long.MIN_VALUE);
-    }
+    private long askedMillis = LONG_AGO;
+    private long arrivedMillis = LONG_AGO;
 
     /**
-     * A report has come that another one may have overtaken.
+     * A report has come, perhaps an empty one.
      *
-     * @param newerMillis when the other one came; the least value for none
+     * @param askedMillis when the leader sent the ping that this report answers
      */
-    public void reported(long nowMillis, long newerMillis) {
-        reportedMillis = nowMillis;
-        this.newerMillis = newerMillis;
+    public void reported(long askedMillis, long nowMillis) {
+        this.askedMillis = Math.max(this.askedMillis, askedMillis);
+        arrivedMillis = nowMillis;
     }
 
-    long newerMillis() {
-        return newerMillis;
+    /** The leader knows every session that was active at that server before this time. */
+    long askedMillis() {
+        return askedMillis;
     }
 
-    long reportedMillis() {
-        return reportedMillis;
+    /** The lease of that server began at this time or earlier. */
+    long arrivedMillis() {
+        return arrivedMillis;
     }
 }

@@ -2,6 +2,8 @@ package zabra.tree.session;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.List;
 
 /** One session: what is asked of it, and its links in the tracker's buckets. */
 final class TrackedSession implements SessionTracker.Session {
@@ -33,11 +35,11 @@ final class TrackedSession implements SessionTracker.Session {
 
     private int moves;
 
-    /** The server that reported it last; null for none. */
-    private SessionReporter reporter;
-
-    /** The one before. The client may be there, if the last report was of an old connection. */
-    private SessionReporter otherReporter;
+    /**
+     * The servers that have reported it lately. The client may be at any of them, because the last
+     * report may be a late one about an old connection.
+     */
+    private List<SessionReporter> reporters = List.of();
 
     /**
      * Not derived from {@link #heardMillis}, which may be ahead of the clock after a stall. Only
@@ -108,45 +110,38 @@ final class TrackedSession implements SessionTracker.Session {
 
     @Override
     public void reportedBy(SessionReporter server) {
-        setReporter(server);
-        touch(server.reportedMillis());
+        addReporter(server);
+        touch(server.arrivedMillis());
     }
 
-    @SuppressWarnings("ReferenceEquality") // A server is itself.
-    private void setReporter(SessionReporter server) {
-        if (reporter != null && reporter != server) {
-            otherReporter = reporter;
+    private void addReporter(SessionReporter server) {
+        if (reporters.contains(server)) {
+            return;
         }
-        reporter = server;
+        List<SessionReporter> next = new ArrayList<>(reporters);
+        // Without a number, a server returns as another reporter, so the list needs a bound.
+        next.removeIf(
+                each -> clock.toHearing(each.arrivedMillis()) < heardMillis() - timeoutMillis);
+        next.add(server);
+        reporters = List.copyOf(next);
     }
 
     /**
      * A server whose reports have stopped may have answered the client after its last one. The
-     * timeout then starts at that report, unless the client had been silent for long.
+     * timeout then starts at the arrival of that report, unless the client had been silent for long
+     * when the leader asked for it.
      */
     void allowForLostReports() {
-        long lastMillis = Math.max(lostAfter(reporter), lostAfter(otherReporter));
+        long lastMillis = Long.MIN_VALUE;
+        for (SessionReporter server : reporters) {
+            if (isHeardSince(server.askedMillis() - timeoutMillis * 2L / 3)) {
+                lastMillis = Math.max(lastMillis, server.arrivedMillis());
+            }
+        }
         if (lastMillis != Long.MIN_VALUE) {
             touch(lastMillis);
         }
-        reporter = null;
-        otherReporter = null;
-    }
-
-    /**
-     * The time of that server's last report, or of one that has overtaken it; the least value if
-     * neither counts.
-     */
-    private long lostAfter(SessionReporter server) {
-        return server == null
-                ? Long.MIN_VALUE
-                : Math.max(ifActiveAt(server.reportedMillis()), ifActiveAt(server.newerMillis()));
-    }
-
-    private long ifActiveAt(long reportMillis) {
-        return reportMillis != Long.MIN_VALUE && isHeardSince(reportMillis - timeoutMillis * 2L / 3)
-                ? reportMillis
-                : Long.MIN_VALUE;
+        reporters = List.of();
     }
 
     /** Makes that connection the owner, if none is known. Returns the owner. */
@@ -179,7 +174,9 @@ final class TrackedSession implements SessionTracker.Session {
     void attach(Object connection, int negotiatedMillis) {
         owner = connection;
         timeoutMillis = negotiatedMillis;
-        setReporter(connection instanceof SessionReporter server ? server : null);
+        if (connection instanceof SessionReporter server) {
+            addReporter(server);
+        }
     }
 
     @Override

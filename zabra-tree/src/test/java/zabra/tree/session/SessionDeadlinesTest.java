@@ -49,7 +49,7 @@ final class SessionDeadlinesTest {
         SessionReporter server = new SessionReporter();
         tracker.add(1, 1_000, 0);
         tracker.attach(1, server, 1_000, 0);
-        server.reported(500);
+        server.reported(500, 500);
         assertThat(expiry(0)).isEqualTo(1_600);
     }
 }

@@ -344,7 +344,7 @@ class SessionTrackerTest {
         long now = 0;
         while (!session.isClosing()) {
             now += 100;
-            learner.reported(Math.min(now, lastReport));
+            learner.reported(Math.min(now, lastReport), Math.min(now, lastReport));
             leader.expire(now, _ -> {});
         }
         assertThat(now).isEqualTo(expiry);
@@ -354,15 +354,19 @@ class SessionTrackerTest {
     void aLateReportOfAnOldConnectionDoesNotHideTheServerOfTheNewOne() {
         SessionTracker leader = new SessionTracker(100);
         SessionReporter old = new SessionReporter();
+        SessionReporter older = new SessionReporter();
         SessionReporter present = new SessionReporter();
         SessionTracker.Session session = leader.add(1, 1_000, 0);
-        session.reportedBy(present);
-        session.reportedBy(old);
+        for (SessionReporter server : List.of(present, old, older)) {
+            server.reported(0, 0);
+            session.reportedBy(server);
+        }
         long now = 0;
         while (!session.isClosing()) {
             now += 100;
-            old.reported(now);
-            present.reported(Math.min(now, 300));
+            old.reported(now, now);
+            older.reported(now, now);
+            present.reported(Math.min(now, 300), Math.min(now, 300));
             leader.expire(now, _ -> {});
         }
         assertThat(now).isGreaterThan(300 + 1_000);
@@ -375,7 +379,7 @@ class SessionTrackerTest {
         runTo(200);
         tracker.add(1, 300, now);
         SessionReporter learner = new SessionReporter();
-        learner.reported(now);
+        learner.reported(now, now);
         tracker.get(2).reportedBy(learner);
         List<Boolean> heard = new ArrayList<>();
         tracker.forEach(session -> heard.add(session.isHeardSince(200)));
