@@ -231,7 +231,12 @@ public final class Simulation {
 
     private Network network(Dice dice, Dice shape) {
         long fastest = shape.between(20L, 500L);
-        return new Network(time, dice, trace, fastest, fastest + shape.between(50L, 5_000L));
+        Network network =
+                new Network(time, dice, trace, fastest, fastest + shape.between(50L, 5_000L));
+        if (shape.named("acknowledgements").oneIn(2)) {
+            network.needAcknowledgements();
+        }
+        return network;
     }
 
     List<Machine> machines() {

@@ -102,8 +102,9 @@ public final class SimulatedDriver implements Driver {
                 .dial(
                         process,
                         host + ":client",
+                        Network.Dial.OF_CLIENT,
                         link::onConnected,
-                        () -> link.tell(() -> receiver.onConnectFailed("refused")));
+                        _ -> link.tell(() -> receiver.onConnectFailed("refused")));
         return link;
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.KeeperFlags;
 import zabra.protocol.OpCode;
 import zabra.protocol.RequestHeader;
@@ -66,6 +67,9 @@ public final class SimulatedClient {
 
     /** Null between two connections. */
     private Link link;
+
+    /** The last read of Keeper's feature flags; null for none. */
+    private Operation flagsRead;
 
     private boolean resting;
     private Session session;
@@ -202,8 +206,9 @@ public final class SimulatedClient {
                 .dial(
                         life,
                         dice.pick(servers),
+                        Network.Dial.OF_CLIENT,
                         made -> dial == dials ? established(made) : discard(made),
-                        () -> {
+                        _ -> {
                             if (dial == dials) {
                                 redial();
                             }
@@ -251,7 +256,7 @@ public final class SimulatedClient {
         logins.forEach(link::login);
         if (habits.isClickHouse()) {
             link.connection().setKeeperForm();
-            write(Requests.read(OpCode.GET_DATA, KeeperFlags.PATH, false));
+            flagsRead = write(Requests.read(OpCode.GET_DATA, KeeperFlags.PATH, false));
         }
         if (session != null && !session.watches().isEmpty()) {
             link.ask(RequestHeader.SET_WATCHES_XID, Requests.setWatches(session, lastZxid));
@@ -394,9 +399,14 @@ public final class SimulatedClient {
             if (operation.isWrite() && (operation.isOk() || checks.isRefusedInHistory(operation))) {
                 acknowledged++;
             }
-            if (operation.op() == OpCode.CLOSE_SESSION) {
+            if (operation.op() == OpCode.CLOSE_SESSION || lacksFeatureFlags(operation)) {
                 endSession();
             }
+        }
+
+        /** ClickHouse gives a session up if it cannot read the flags that choose Keeper's form. */
+        private boolean lacksFeatureFlags(Operation operation) {
+            return operation == flagsRead && operation.error() == ErrorCode.THROTTLEDOP.code();
         }
 
         @Override

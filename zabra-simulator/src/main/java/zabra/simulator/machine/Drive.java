@@ -15,6 +15,7 @@ final class Drive {
     private long hangsUntilMicros;
     private boolean calm;
     private long syncs;
+    private long leastMicros;
     private long readNanosPerByte;
 
     Drive(VirtualTime time, Dice dice, long syncMicrosMax) {
@@ -27,7 +28,8 @@ final class Drive {
     void sync(SimulatedThread thread, Runnable step) {
         syncs++;
         long factor = isSlow() ? 200 : dice.oneIn(200) && !calm ? 100 : 1;
-        thread.after(dice.between(20L, syncMicrosMax * factor), () -> await(thread, step));
+        thread.after(
+                leastMicros + dice.between(20L, syncMicrosMax * factor), () -> await(thread, step));
     }
 
     /** The thread does the step as soon as the disk does not hang. */
@@ -50,6 +52,10 @@ final class Drive {
 
     long syncs() {
         return syncs;
+    }
+
+    void setLeastMicros(long micros) {
+        leastMicros = micros;
     }
 
     void slow(long micros) {

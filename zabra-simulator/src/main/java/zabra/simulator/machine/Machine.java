@@ -215,6 +215,7 @@ public final class Machine {
         stopping = false;
         life = new Incarnation(time, name + "#" + ++incarnations, name, this::failed);
         trace.line(life.name(), "starts");
+        network.booted(name);
         if (dice.oneIn(5) && !calm) {
             network.moved(name, dice.between(100_000L, 15_000_000L));
         }
@@ -525,6 +526,12 @@ public final class Machine {
     /** Syncs of the log take long for a while. */
     public void slowDisk(long micros) {
         logDrive.slow(micros);
+    }
+
+    /** Each sync takes so much longer. An epoch needs two: for its file and for the directory. */
+    public void delaySyncs(long micros) {
+        logDrive.setLeastMicros(micros);
+        dataDrive.setLeastMicros(2 * micros);
     }
 
     /** No sync of the log ends for a while. */

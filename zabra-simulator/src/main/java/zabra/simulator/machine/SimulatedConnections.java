@@ -153,6 +153,7 @@ final class SimulatedConnections {
                 network.dial(
                         life,
                         address.toString(),
+                        machine.options().tuning().connections().dial(),
                         socket -> {
                             SimulatedWire wire = new SimulatedWire(machine, loop, socket);
                             loop.run(() -> {
@@ -165,10 +166,13 @@ final class SimulatedConnections {
                             });
                             return wire;
                         },
-                        () ->
+                        failure ->
                                 loop.run(() -> {
                                     if (--pending[0] == 0 && !done[0]) {
-                                        outcome.failed("no answer");
+                                        outcome.failed(
+                                                failure == Network.Failure.REFUSED
+                                                        ? REFUSED
+                                                        : "no answer");
                                     }
                                 }));
             }

@@ -89,14 +89,22 @@ final class SimulatedWire implements Wire, Network.Receiver {
     public void close() {
         if (isOpen()) {
             closedHere = true;
-            socket.closeOrReset();
+            if (socket.pendingBytes() > PENDING_BYTES_MAX) {
+                // The kernel has not taken the last bytes yet, so they are lost.
+                socket.abort();
+            } else {
+                socket.closeOrReset();
+            }
             loop.after(0, this::tellClosed);
         }
     }
 
-    /** As on a platform that cannot: only questions without an answer show it. */
     @Override
-    public void breakWhenSilent(int millis) {}
+    public void breakWhenSilent(int millis) {
+        if (machine.options().tuning().connections().linux()) {
+            socket.breakWhenSilent(millis * 1_000L);
+        }
+    }
 
     @Override
     public String toString() {

@@ -6,6 +6,7 @@ import zabra.peer.network.LinkOptions;
 import zabra.peer.network.NetworkOptions;
 import zabra.peer.network.StrangerOptions;
 import zabra.simulator.world.Dice;
+import zabra.simulator.world.Network;
 
 /**
  * The settings that scripted tests leave at their usual values, and that each seed draws.
@@ -14,23 +15,54 @@ import zabra.simulator.world.Dice;
  * @param live the first values of the settings that a reload changes
  */
 public record Tuning(
-        Timers timers, Transfers transfers, Writes writes, int votersMin, LiveSettings live) {
+        Timers timers,
+        Connections connections,
+        Transfers transfers,
+        Writes writes,
+        int votersMin,
+        LiveSettings live) {
     public static final Tuning USUAL =
-            new Tuning(Timers.USUAL, Transfers.USUAL, Writes.USUAL, 2, LiveSettings.USUAL);
+            new Tuning(
+                    Timers.USUAL,
+                    Connections.USUAL,
+                    Transfers.USUAL,
+                    Writes.USUAL,
+                    2,
+                    LiveSettings.USUAL);
 
     /**
      * @param initLimit in ticks, as is {@code syncLimit}
-     * @param callBackMillis see {@link ElectionOptions}
      */
-    public record Timers(int initLimit, int syncLimit, int electionWaitMillis, int callBackMillis) {
-        static final Timers USUAL = new Timers(10, 5, 200, 1_000);
+    public record Timers(int initLimit, int syncLimit, int electionWaitMillis) {
+        static final Timers USUAL = new Timers(10, 5, 200);
 
         private static Timers draw(Dice dice) {
             return new Timers(
                     dice.pick(List.of(5, 10, 10, 30, 100)),
                     dice.pick(List.of(3, 5, 5, 10, 30, 100, 100)),
-                    dice.pick(List.of(50, 200, 200)),
-                    dice.pick(List.of(500, 1_000, 1_000)));
+                    dice.pick(List.of(50, 200, 200)));
+        }
+    }
+
+    /**
+     * How servers connect to each other.
+     *
+     * @param timeoutMillis {@code cnxTimeout}
+     * @param handshake whether they use TLS or SASL
+     * @param linux whether the kernel can break a silent connection
+     */
+    public record Connections(int timeoutMillis, boolean handshake, boolean linux) {
+        static final Connections USUAL = new Connections(5_000, false, true);
+
+        private static Connections draw(Dice dice) {
+            return new Connections(
+                    dice.pick(List.of(500, 1_000, 2_000, 5_000, 5_000)),
+                    dice.oneIn(3),
+                    !dice.oneIn(4));
+        }
+
+        Network.Dial dial() {
+            return new Network.Dial(timeoutMillis * 1_000L, handshake);
         }
     }
 
@@ -63,6 +95,7 @@ public record Tuning(
     static Tuning draw(Dice dice) {
         return new Tuning(
                 Timers.draw(dice),
+                Connections.draw(dice.named("connections")),
                 Transfers.draw(dice),
                 new Writes(dice.nextBoolean(), !dice.oneIn(4)),
                 dice.oneIn(4) ? 1 : 2,
@@ -75,14 +108,13 @@ public record Tuning(
                 new Timers(
                         Math.min(timers.initLimit, Timers.USUAL.initLimit),
                         Math.min(timers.syncLimit, Timers.USUAL.syncLimit),
-                        timers.electionWaitMillis,
-                        timers.callBackMillis);
-        return new Tuning(shorter, transfers, writes, votersMin, live);
+                        timers.electionWaitMillis);
+        return new Tuning(shorter, connections, transfers, writes, votersMin, live);
     }
 
     /** A single voter gives no leases. */
     Tuning withTwoVoters() {
-        return new Tuning(timers, transfers, writes, 2, live);
+        return new Tuning(timers, connections, transfers, writes, 2, live);
     }
 
     NetworkOptions network(int tickMillis) {
@@ -91,7 +123,7 @@ public record Tuning(
         return new NetworkOptions(
                 strangers,
                 strangers,
-                new ElectionOptions(false, timers.callBackMillis, silenceMillis, 100, 3000, 64),
+                new ElectionOptions(false, connections.timeoutMillis, silenceMillis, 100, 3000, 64),
                 new LinkOptions(
                         1024,
                         4 << 20,

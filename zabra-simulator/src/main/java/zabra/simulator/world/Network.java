@@ -6,16 +6,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Connections between hosts, as TCP gives them: each direction in order, with a delay; nothing is
- * lost but with the connection. Where a path is cut, what was sent waits, dials run into their
- * timeout, and nobody is told of anything until the path is whole again.
+ * lost but with the connection. While a path is cut, TCP repeats the lost packet and doubles its
+ * wait. So each direction of each connection returns at its own time, up to as long after the cut
+ * as the cut has lasted.
  */
 public final class Network {
-    /** What a dial over a path that is cut waits before it fails. */
-    private static final long DIAL_TIMEOUT_MICROS = 1_000_000;
+    /** TCP repeats an unanswered request for a connection after this time, and doubles the wait. */
+    private static final long DIAL_REPEAT_MICROS = 1_000_000;
+
+    /** How often a handshake looks whether the frozen process at the other end runs again. */
+    private static final long HANDSHAKE_MICROS = 50_000;
 
     private static final String LITERAL = "@";
 
@@ -38,6 +45,22 @@ public final class Network {
     public interface Listener {
         /** Somebody connected; the receiver returned gets what it sends. */
         Receiver accept(Socket socket);
+    }
+
+    /**
+     * How a process connects.
+     *
+     * @param handshake whether the other process must answer, as with TLS or SASL. Otherwise its
+     *     kernel accepts the connection
+     */
+    public record Dial(long timeoutMicros, boolean handshake) {
+        public static final Dial OF_CLIENT = new Dial(1_000_000, false);
+    }
+
+    /** Why a dial has failed. */
+    public enum Failure {
+        REFUSED,
+        NO_ANSWER
     }
 
     /** Sees the packets of all connections. */
@@ -69,7 +92,12 @@ public final class Network {
     private final Set<Path> secondAddresses = new LinkedHashSet<>();
     private final Map<Path, Long> delayedPorts = new LinkedHashMap<>();
     private final Map<Path, Long> bytesPerSecond = new LinkedHashMap<>();
-    private final Map<Path, Long> mendedMicros = new LinkedHashMap<>();
+
+    /** Until when each path has lately held packets back. */
+    private final Map<Path, Long> heldUntilMicros = new LinkedHashMap<>();
+
+    /** The hosts that have lost their power, and answer nothing. */
+    private final Set<String> withoutPower = new TreeSet<>();
 
     /** Until when the names of hosts lead to addresses that they no longer have. */
     private final Map<String, Long> staleUntilMicros = new TreeMap<>();
@@ -79,6 +107,7 @@ public final class Network {
 
     private final Set<Socket> open = new LinkedHashSet<>();
     private long connections;
+    private boolean needsAcknowledgements;
     Observer observer = new Observer() {};
 
     /**
@@ -95,6 +124,15 @@ public final class Network {
 
     public void observe(Observer only) {
         observer = only;
+    }
+
+    /** From now on, a cut in one direction soon stops the other one, too, as in TCP. */
+    public void needAcknowledgements() {
+        needsAcknowledgements = true;
+    }
+
+    boolean needsAcknowledgements() {
+        return needsAcknowledgements;
     }
 
     long delay() {
@@ -135,35 +173,76 @@ public final class Network {
     public void dial(
             Incarnation from,
             String dialed,
-            java.util.function.Function<Socket, Receiver> connected,
-            Runnable failed) {
-        boolean literal = dialed.startsWith(LITERAL) || dialed.startsWith(SECOND);
-        String address = literal ? dialed.substring(1) : dialed;
-        String host = address.substring(0, address.indexOf(':'));
-        if ((isStale(host) && !literal)
-                || isCut(from.host(), host)
-                || isCut(host, from.host())
-                || blockedPorts.contains(new Path(from.host(), address))) {
-            from.after(DIAL_TIMEOUT_MICROS, failed);
-            return;
+            Dial how,
+            Function<Socket, Receiver> connected,
+            Consumer<Failure> failed) {
+        new Dialing(from, dialed, how, connected, failed).send(DIAL_REPEAT_MICROS);
+    }
+
+    /** One dial, until it succeeds or fails. */
+    private final class Dialing {
+        private final Incarnation from;
+        private final String address;
+        private final String host;
+        private final boolean misdirected;
+        private final boolean handshake;
+        private final long endMicros;
+        private final Function<Socket, Receiver> connected;
+        private final Consumer<Failure> failed;
+
+        Dialing(
+                Incarnation from,
+                String dialed,
+                Dial how,
+                Function<Socket, Receiver> connected,
+                Consumer<Failure> failed) {
+            boolean literal = dialed.startsWith(LITERAL) || dialed.startsWith(SECOND);
+            this.from = from;
+            address = literal ? dialed.substring(1) : dialed;
+            host = address.substring(0, address.indexOf(':'));
+            misdirected = isStale(host) && !literal;
+            handshake = how.handshake;
+            endMicros = from.nowMicros() + how.timeoutMicros;
+            this.connected = connected;
+            this.failed = failed;
         }
-        time.after(
-                delay(),
-                () -> {
-                    Listening there = listeners.get(address);
-                    if (there == null || !there.owner.isAlive() || !from.isAlive()) {
-                        from.after(delay(), failed);
-                        return;
-                    }
-                    connect(from, there, address, connected);
-                });
+
+        void send(long repeatMicros) {
+            if (misdirected
+                    || withoutPower.contains(host)
+                    || isCut(from.host(), host)
+                    || isCut(host, from.host())
+                    || blockedPorts.contains(new Path(from.host(), address))) {
+                retry(repeatMicros, () -> send(2 * repeatMicros));
+            } else {
+                time.after(delay(), this::arrive);
+            }
+        }
+
+        private void arrive() {
+            Listening there = listeners.get(address);
+            if (there == null || !there.owner.isAlive() || !from.isAlive()) {
+                from.after(delay(), () -> failed.accept(Failure.REFUSED));
+            } else if (handshake && there.owner.isPaused()) {
+                retry(HANDSHAKE_MICROS, this::arrive);
+            } else {
+                connect(from, there, address, connected);
+            }
+        }
+
+        private void retry(long micros, Runnable again) {
+            long leftMicros = Math.max(0, endMicros - from.nowMicros());
+            from.after(
+                    Math.min(micros, leftMicros),
+                    micros < leftMicros ? again : () -> failed.accept(Failure.NO_ANSWER));
+        }
     }
 
     private void connect(
             Incarnation from,
             Listening there,
             String address,
-            java.util.function.Function<Socket, Receiver> connected) {
+            Function<Socket, Receiver> connected) {
         String name = from.name() + ">" + address + "/" + connections++;
         Socket near = new Socket(this, name, from);
         Socket far = new Socket(this, name, there.owner);
@@ -190,11 +269,23 @@ public final class Network {
      */
     public void ended(Incarnation process, boolean silently) {
         listeners.values().removeIf(listening -> listening.owner == process);
+        if (silently) {
+            withoutPower.add(process.host());
+        }
         for (Socket socket : sockets()) {
             if (socket.owner() == process) {
                 socket.die(silently);
             }
         }
+    }
+
+    /** The host has power, so it refuses the connections that it does not know. */
+    public void booted(String host) {
+        withoutPower.remove(host);
+    }
+
+    boolean hasPower(String host) {
+        return !withoutPower.contains(host);
     }
 
     /** The process stops in the middle of an action. What that still sends leaves so much later. */
@@ -282,10 +373,29 @@ public final class Network {
 
     public void mend(String from, String to) {
         if (cut.remove(new Path(from, to))) {
-            mendedMicros.put(new Path(from, to), time.nowMicros());
+            heldUntil(from, to, time.nowMicros());
             trace.line("network", "mended " + from + ">" + to);
-            pump();
         }
+    }
+
+    /** All connections repeat their lost packets now, as if each timer of TCP had just ended. */
+    public void repeatLostPackets() {
+        sockets().forEach(socket -> time.after(delay(), socket::repeat));
+    }
+
+    /** When the last connection between these hosts repeats what a cut has lost; may be past. */
+    public long repeatsUntilMillis(List<String> hosts) {
+        return sockets().stream()
+                        .filter(each -> hosts.contains(each.owner().host()))
+                        .filter(each -> hosts.contains(each.remoteHost()))
+                        .mapToLong(Socket::repeatMicros)
+                        .max()
+                        .orElse(0)
+                / 1_000;
+    }
+
+    void heldUntil(String from, String to, long micros) {
+        heldUntilMicros.merge(new Path(from, to), micros, Math::max);
     }
 
     /**
@@ -312,16 +422,9 @@ public final class Network {
             delayedPorts.clear();
             sockets().forEach(Socket::hurry);
         }
-        cut.forEach(path -> mendedMicros.put(path, time.nowMicros()));
+        cut.forEach(path -> heldUntil(path.from, path.to, time.nowMicros()));
         cut.clear();
         trace.line("network", "whole");
-        pump();
-    }
-
-    private void pump() {
-        for (Socket socket : sockets()) {
-            time.after(delay(), socket::pump);
-        }
     }
 
     /** Whether data may pile up on some path. */
@@ -344,7 +447,7 @@ public final class Network {
         return Stream.of(new Path(one, other), new Path(other, one))
                 .anyMatch(path ->
                         cut.contains(path)
-                                || mendedMicros.getOrDefault(path, Long.MIN_VALUE)
+                                || heldUntilMicros.getOrDefault(path, Long.MIN_VALUE)
                                         > time.nowMicros() - withinMicros);
     }
 

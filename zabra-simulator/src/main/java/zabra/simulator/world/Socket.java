@@ -12,6 +12,18 @@ public final class Socket {
     /** Until a machine that lost power is up again and refuses what it does not know. */
     private static final long RESET_MICROS_MAX = 3_000_000;
 
+    /** TCP's first wait before it repeats a packet, on a fast network. */
+    private static final long REPEAT_MICROS_MIN = 200_000;
+
+    private static final long FIRST_REPEAT_MICROS_MAX = 300_000;
+    private static final long REPEAT_MICROS_MAX = 120_000_000;
+
+    /** So many packets leave without an acknowledgement. */
+    private static final int WINDOW_PACKETS = 10;
+
+    /** Keepalive looks so often within its limit. */
+    private static final int SILENT_PROBES = 3;
+
     private final Network network;
     private final String connection;
     private final Incarnation owner;
@@ -23,6 +35,13 @@ public final class Socket {
     private Network.Receiver receiver;
     private long lastDueMicros;
     private long lateMicros;
+
+    /** When the other side repeats the packet that a cut has lost; 0 if none is lost. */
+    private long repeatMicros;
+
+    /** The packets that came here while the way back was cut. */
+    private int unacknowledged;
+
     private boolean closed;
     private boolean deaf;
 
@@ -105,7 +124,34 @@ public final class Socket {
 
     /** Nobody knows this connection there: so much one learns by sending. */
     private void reset() {
-        arrive(null);
+        if (network.hasPower(remoteHost())) {
+            arrive(null);
+        } else if (!closed) {
+            network.time.after(RESET_MICROS_MAX, this::reset);
+        }
+    }
+
+    /** Breaks the connection if the other machine does not answer for that time, as Linux can. */
+    public void breakWhenSilent(long micros) {
+        probe(micros / SILENT_PROBES, 0);
+    }
+
+    private void probe(long pauseMicros, int unanswered) {
+        if (closed) {
+            return;
+        }
+        boolean answers =
+                !swallowed
+                        && !deaf
+                        && !isCutTowards(this)
+                        && !isCutTowards(other)
+                        && other.repeatMicros == 0;
+        if (answers || unanswered < SILENT_PROBES) {
+            network.time.after(pauseMicros, () -> probe(pauseMicros, answers ? 0 : unanswered + 1));
+        } else {
+            other.loseSome();
+            owner.after(0, () -> hand(null));
+        }
     }
 
     private void arrive(byte[] bytes) {
@@ -193,8 +239,7 @@ public final class Socket {
 
     /** The connection breaks, and all bytes on their way to this side are lost. */
     public void breakBeforeArrival() {
-        incoming.clear();
-        incomingBytes = 0;
+        loseAllBut(0);
         breakOff();
     }
 
@@ -231,41 +276,100 @@ public final class Socket {
     }
 
     private void loseSome() {
-        int kept = network.dice.nextInt(incoming.size() + 1);
+        loseAllBut(network.dice.nextInt(incoming.size() + 1));
+    }
+
+    private void loseAllBut(int kept) {
         while (incoming.size() > kept) {
             byte[] lost = incoming.removeLast().bytes;
             incomingBytes -= lost == null ? 0 : lost.length;
         }
     }
 
-    /** Hands over what is due, if the path is whole. */
+    /** Hands over what is due, unless a cut loses it. */
     void pump() {
-        while (mayHandOver()) {
+        while (isDue() && !isLost()) {
             network.observer.arriving(this, incoming.peek().bytes);
-            if (!mayHandOver()) {
+            if (!isDue() || isLost()) {
                 return;
             }
-            byte[] bytes = incoming.poll().bytes;
-            incomingBytes -= bytes == null ? 0 : bytes.length;
-            if (!other.closed && other.receiver != null) {
-                other.receiver.taken();
-            }
+            byte[] bytes = takePackets();
+            unacknowledged = isCutTowards(other) ? unacknowledged + 1 : 0;
             owner.after(0, () -> hand(bytes));
         }
     }
 
-    private boolean mayHandOver() {
+    /** The next packet. Sometimes one read also gets the one behind it. */
+    private byte[] takePackets() {
+        byte[] first = incoming.remove().bytes;
+        if (first == null || !isDue() || incoming.peek().bytes == null || !network.dice.oneIn(4)) {
+            return first;
+        }
+        byte[] second = incoming.remove().bytes;
+        byte[] both = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, both, first.length, second.length);
+        return both;
+    }
+
+    private boolean isDue() {
         return !closed
                 && !incoming.isEmpty()
                 && incoming.peek().dueMicros + lateMicros <= network.time.nowMicros()
                 && receiver != null
-                && reading
-                && !network.isCut(other.owner.host(), owner.host());
+                && reading;
     }
 
+    private boolean isCutTowards(Socket to) {
+        return network.isCut(to.remoteHost(), to.owner.host());
+    }
+
+    private boolean isBlocked() {
+        return isCutTowards(this)
+                || (network.needsAcknowledgements()
+                        && unacknowledged >= WINDOW_PACKETS
+                        && isCutTowards(other));
+    }
+
+    /** Whether the next packet waits for its repetition. */
+    private boolean isLost() {
+        if (repeatMicros == 0 && isBlocked()) {
+            repeatAfter(network.dice.between(REPEAT_MICROS_MIN, FIRST_REPEAT_MICROS_MAX));
+        }
+        return repeatMicros != 0;
+    }
+
+    private void repeatAfter(long micros) {
+        long due = network.time.nowMicros() + micros;
+        repeatMicros = due;
+        network.heldUntil(remoteHost(), owner.host(), due);
+        network.time.after(
+                micros,
+                () -> {
+                    if (repeatMicros == due && !closed && isBlocked()) {
+                        repeatAfter(Math.min(2 * micros, REPEAT_MICROS_MAX));
+                    } else if (repeatMicros == due) {
+                        repeat();
+                    }
+                });
+    }
+
+    void repeat() {
+        repeatMicros = 0;
+        pump();
+    }
+
+    long repeatMicros() {
+        return repeatMicros;
+    }
+
+    /** A frozen process reads nothing, so its bytes fill the sender's buffer until now. */
     private void hand(byte[] bytes) {
         if (closed) {
             return;
+        }
+        incomingBytes -= bytes == null ? 0 : bytes.length;
+        if (!other.closed && other.receiver != null) {
+            other.receiver.taken();
         }
         if (bytes == null) {
             closed = true;
