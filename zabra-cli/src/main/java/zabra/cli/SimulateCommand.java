@@ -31,7 +31,7 @@ import zabra.simulator.search.ParallelRuns;
                     + " decides everything that happens.",
             "A seed repeats a run exactly, as long as the code is the same."
         },
-        subcommands = {SearchCommand.class, ReplayCommand.class},
+        subcommands = {SearchCommand.class, ReplayCommand.class, ScoreboardCommand.class},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every check passed, with every seed",

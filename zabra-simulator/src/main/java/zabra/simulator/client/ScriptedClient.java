@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.consensus.quorum.Member;
 import zabra.peer.access.StoredAccess;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
@@ -128,5 +129,10 @@ public final class ScriptedClient {
 
     public Operation reconfigure(String members) {
         return client.askAsSuperUser(Requests.reconfig(null, null, members));
+    }
+
+    public Operation addMember(Member member) {
+        return client.askAsSuperUser(
+                Requests.reconfig("server." + member.sid() + "=" + member, null, null));
     }
 }

@@ -11,6 +11,9 @@ import zabra.simulator.world.Dice;
 
 /** Draws ensembles: most decide by majority, some have observers, some weights in groups. */
 public final class Ensembles {
+    public static final int QUORUM_PORT = 2888;
+    public static final int ELECTION_PORT = 3888;
+
     private Ensembles() {}
 
     /** An ensemble of {@code servers}, numbered from 1. */
@@ -32,18 +35,20 @@ public final class Ensembles {
     }
 
     private static String address(long sid) {
-        return "s" + sid + ":2888:3888";
+        return "s" + sid + ":" + QUORUM_PORT + ":" + ELECTION_PORT;
     }
 
     public static String quorumPort(Machine server) {
         return server.self().endpoints().getFirst().quorumAddress().toString();
     }
 
+    public static String electionPort(Machine server) {
+        return server.self().endpoints().getFirst().electionAddress().toString();
+    }
+
     /** Its quorum port or its election port. */
     public static String anyPort(Machine server, Dice dice) {
-        return dice.oneIn(3)
-                ? server.self().endpoints().getFirst().electionAddress().toString()
-                : quorumPort(server);
+        return dice.oneIn(3) ? electionPort(server) : quorumPort(server);
     }
 
     public static List<Machine> without(List<Machine> some, Machine one) {
@@ -63,6 +68,10 @@ public final class Ensembles {
     /** A server that may be added to an ensemble. */
     public static Member candidate(long sid) {
         return Member.parse(sid, address(sid) + ":participant;s" + sid + ":2181");
+    }
+
+    public static Member observer(long sid) {
+        return Member.parse(sid, address(sid) + ":observer;s" + sid + ":2181");
     }
 
     /** What a server that wants to join has in its configuration: the members, and itself. */

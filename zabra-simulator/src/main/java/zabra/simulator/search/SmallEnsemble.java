@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Membership;
 import zabra.simulator.check.Checks;
@@ -19,10 +20,8 @@ import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
 import zabra.simulator.world.World;
 
-/** Three simulated voters under all rules of the simulator. The caller causes the faults. */
+/** A few simulated servers under all rules of the simulator. The caller causes the faults. */
 public final class SmallEnsemble {
-    private static final int SERVERS = 3;
-
     /** More events than any wait has: something turns without end. */
     private static final long STEPS_MAX = 5_000_000;
 
@@ -35,22 +34,37 @@ public final class SmallEnsemble {
     private final World world;
     private final MachineOptions options;
     private final Tampering tampering;
+    private final Membership members;
+
+    /** With three voters. */
+    public SmallEnsemble(
+            Dice dice, MachineOptions options, Tampering tampering, Consumer<String> sink) {
+        this(dice, VOTERS, options, tampering, sink);
+    }
 
     /**
      * Starts no server yet.
      *
+     * @param members numbered from 1
      * @param sink gets every line of the trace; null for nobody
      */
     public SmallEnsemble(
-            Dice dice, MachineOptions options, Tampering tampering, Consumer<String> sink) {
+            Dice dice,
+            Membership members,
+            MachineOptions options,
+            Tampering tampering,
+            Consumer<String> sink) {
         Trace trace = new Trace(time, sink);
         this.world = new World(time, trace, dice, new Network(time, dice, trace, 100, 500));
         this.options = options;
         this.tampering = tampering;
-        this.checks =
-                new Checks(VOTERS, List.of("s1", "s2", "s3", "s4"), options.failoverMillis() > 0);
-        for (int i = 0; i < SERVERS; i++) {
-            add(VOTERS);
+        this.members = members;
+        int servers = members.members().size();
+        List<String> names =
+                IntStream.rangeClosed(1, servers + 1).mapToObj(sid -> "s" + sid).toList();
+        this.checks = new Checks(members, names, options.failoverMillis() > 0);
+        for (int i = 0; i < servers; i++) {
+            add(members);
         }
     }
 
@@ -60,9 +74,9 @@ public final class SmallEnsemble {
         return machines.getLast();
     }
 
-    /** Adds the machine of server 4, which follows the leader without a vote. */
+    /** Adds the machine of one more server, which follows the leader without a vote. */
     public Machine addLearner() {
-        return add(Ensembles.with(VOTERS, Ensembles.candidate(SERVERS + 1)));
+        return add(Ensembles.with(members, Ensembles.candidate(machines.size() + 1L)));
     }
 
     public List<Machine> machines() {

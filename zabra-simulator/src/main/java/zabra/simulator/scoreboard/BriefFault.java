@@ -1,0 +1,45 @@
+package zabra.simulator.scoreboard;
+
+import zabra.simulator.machine.Ensembles;
+import zabra.simulator.machine.Machine;
+
+/** A fault of one server that ends by itself. Its clients still count as bystanders. */
+enum BriefFault {
+    PAUSE,
+    BUSY,
+    DISKS,
+    CUT,
+    /** Data fills its links, and the election connections stay fast. */
+    LAG;
+
+    /** Returns when the fault has ended. */
+    void cause(Stage stage, Machine server, long millis) {
+        long micros = millis * 1_000;
+        switch (this) {
+            case PAUSE -> server.pause(micros);
+            case BUSY -> server.occupyReplica(micros);
+            case DISKS -> {
+                server.hangDisk(micros);
+                server.hangDataDisk(micros);
+            }
+            case CUT -> stage.isolate(server);
+            case LAG -> {
+                for (Machine other : Ensembles.without(stage.servers(), server)) {
+                    stage.network().delayPort(server.name(), Ensembles.quorumPort(other), micros);
+                    stage.network().delayPort(other.name(), Ensembles.quorumPort(server), micros);
+                }
+            }
+        }
+        stage.pass(millis);
+        if (this == LAG) {
+            stage.network().mendAll();
+        } else if (this == CUT) {
+            stage.reconnect(server, stage.servers());
+        }
+    }
+
+    /** For how long a fault of that length may stop a link. TCP can double the length of a cut. */
+    long effectMillis(long millis) {
+        return this == CUT ? 2 * millis : millis;
+    }
+}

@@ -1,0 +1,58 @@
+package zabra.simulator.scoreboard;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What one incident has cost. All times are simulated milliseconds.
+ *
+ * @param story the ensemble and its faults
+ * @param outageMillis the sum of the gaps between writes that are longer than usual
+ * @param bystanders how often a client lost its connection to a server without a lasting fault
+ * @param join until a joining server served; empty if none joined
+ * @param deadSession until the session of a dead client ended; empty if no client died
+ * @param hasShortFaults whether each fault was shorter than half the timeout of that session
+ * @param nextFailover how long the writes stopped when the leader froze after the incident
+ * @param broken the rule of the simulator that the incident broke
+ */
+public record Score(
+        long seed,
+        Timing timing,
+        Group group,
+        String story,
+        long outageMillis,
+        long elections,
+        long bystanders,
+        OptionalLong join,
+        OptionalLong deadSession,
+        boolean hasShortFaults,
+        OptionalLong nextFailover,
+        Optional<String> broken) {
+    /** The time of what did not happen during the incident. */
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /** One line for a person. */
+    public String text() {
+        return "seed %d, %s, %s: outage %s, %d elections, %d bystanders%s%s%s%s"
+                .formatted(
+                        seed,
+                        timing.title(),
+                        story,
+                        seconds(outageMillis),
+                        elections,
+                        bystanders,
+                        part("join", join),
+                        part("dead session", deadSession),
+                        part("next failover", nextFailover),
+                        broken.map(rule -> ", BROKEN " + rule).orElse(""));
+    }
+
+    private static String part(String name, OptionalLong millis) {
+        return millis.isPresent() ? ", " + name + " " + seconds(millis.getAsLong()) : "";
+    }
+
+    static String seconds(long millis) {
+        long tenths = Math.round(millis / 100.0);
+        return millis == NEVER ? "never" : tenths / 10 + "." + tenths % 10 + " s";
+    }
+}
