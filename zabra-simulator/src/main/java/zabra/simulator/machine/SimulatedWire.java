@@ -89,12 +89,7 @@ final class SimulatedWire implements Wire, Network.Receiver {
     public void close() {
         if (isOpen()) {
             closedHere = true;
-            if (socket.pendingBytes() > PENDING_BYTES_MAX) {
-                // The kernel has not taken the last bytes yet, so they are lost.
-                socket.abort();
-            } else {
-                socket.closeOrReset();
-            }
+            socket.closeAfter(PENDING_BYTES_MAX);
             loop.after(0, this::tellClosed);
         }
     }

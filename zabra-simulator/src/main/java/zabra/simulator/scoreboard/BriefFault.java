@@ -1,7 +1,9 @@
 package zabra.simulator.scoreboard;
 
+import java.util.List;
 import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.world.Socket;
 
 /** A fault of one server that ends by itself. Its clients still count as bystanders. */
 enum BriefFault {
@@ -15,6 +17,11 @@ enum BriefFault {
     /** Returns when the fault has ended. */
     void cause(Stage stage, Machine server, long millis) {
         long micros = millis * 1_000;
+        List<Socket> links =
+                stage.network().sockets().stream()
+                        .filter(each -> each.connection().contains(":" + Ensembles.QUORUM_PORT))
+                        .filter(each -> each.connection().contains(server.name()))
+                        .toList();
         switch (this) {
             case PAUSE -> server.pause(micros);
             case BUSY -> server.occupyReplica(micros);
@@ -23,16 +30,11 @@ enum BriefFault {
                 server.hangDataDisk(micros);
             }
             case CUT -> stage.isolate(server);
-            case LAG -> {
-                for (Machine other : Ensembles.without(stage.servers(), server)) {
-                    stage.network().delayPort(server.name(), Ensembles.quorumPort(other), micros);
-                    stage.network().delayPort(other.name(), Ensembles.quorumPort(server), micros);
-                }
-            }
+            case LAG -> links.forEach(each -> each.delayBy(micros));
         }
         stage.pass(millis);
         if (this == LAG) {
-            stage.network().mendAll();
+            links.forEach(each -> each.delayBy(0));
         } else if (this == CUT) {
             stage.reconnect(server, stage.servers());
         }

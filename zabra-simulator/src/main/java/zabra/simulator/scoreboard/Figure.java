@@ -30,7 +30,9 @@ public enum Figure {
             "most elections in one incident",
             most(each -> OptionalLong.of(each.elections()))),
     RECURRING_BYSTANDERS(Group.RECURRING, "disconnected bystanders", sum(Score::bystanders)),
-    RECURRING_JOIN_MILLIS(Group.RECURRING, "slowest join", most(Score::join)),
+    RECURRING_JOIN_MILLIS(Group.RECURRING, "slowest join of a returning voter", most(Score::join)),
+    RECURRING_NEW_SERVER_MILLIS(
+            Group.RECURRING, "slowest join of a new server", most(Score::newServer)),
     RECURRING_SESSION_MILLIS(
             Group.RECURRING,
             "latest end of a dead session, short faults",

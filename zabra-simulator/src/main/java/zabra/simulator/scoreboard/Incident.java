@@ -41,6 +41,7 @@ public final class Incident {
                 meter.elections,
                 meter.bystanders,
                 meter.join,
+                meter.newServer,
                 meter.deadSession,
                 meter.hasShortFaults,
                 meter.nextFailover,

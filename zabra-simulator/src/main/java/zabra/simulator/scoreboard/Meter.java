@@ -25,6 +25,7 @@ final class Meter implements Check {
     long elections;
     long bystanders;
     OptionalLong join = OptionalLong.empty();
+    OptionalLong newServer = OptionalLong.empty();
     OptionalLong deadSession = OptionalLong.empty();
     boolean hasShortFaults;
     OptionalLong nextFailover = OptionalLong.empty();

@@ -119,8 +119,10 @@ final class RecurringFaults {
                     .throttle(voter.name(), joiner.name(), ZNODES * ZNODE_BYTES / TRANSFER_SECONDS);
         }
         joiner.start();
-        watch(joiner::isServing, time -> meter.join = time);
-        if (cast == Cast.NEW_VOTER_JOINS) {
+        if (cast != Cast.NEW_VOTER_JOINS) {
+            watch(joiner::isServing, time -> meter.join = time);
+        } else {
+            watch(joiner::isServing, time -> meter.newServer = time);
             ScriptedClient administrator = stage.connect("administrator", stage.leader(), 30_000);
             when(
                     () -> joiner.isServing() && administrator.isConnected(),

@@ -9,7 +9,8 @@ import java.util.OptionalLong;
  * @param story the ensemble and its faults
  * @param outageMillis the sum of the gaps between writes that are longer than usual
  * @param bystanders how often a client lost its connection to a server without a lasting fault
- * @param join until a joining server served; empty if none joined
+ * @param join until a returning voter served; empty if none returned
+ * @param newServer the same for a new server, beside all voters
  * @param deadSession until the session of a dead client ended; empty if no client died
  * @param hasShortFaults whether each fault was shorter than half the timeout of that session
  * @param nextFailover how long the writes stopped when the leader froze after the incident
@@ -24,6 +25,7 @@ public record Score(
         long elections,
         long bystanders,
         OptionalLong join,
+        OptionalLong newServer,
         OptionalLong deadSession,
         boolean hasShortFaults,
         OptionalLong nextFailover,
@@ -33,7 +35,7 @@ public record Score(
 
     /** One line for a person. */
     public String text() {
-        return "seed %d, %s, %s: outage %s, %d elections, %d bystanders%s%s%s%s"
+        return "seed %d, %s, %s: outage %s, %d elections, %d bystanders%s%s%s%s%s"
                 .formatted(
                         seed,
                         timing.title(),
@@ -42,6 +44,7 @@ public record Score(
                         elections,
                         bystanders,
                         part("join", join),
+                        part("new server", newServer),
                         part("dead session", deadSession),
                         part("next failover", nextFailover),
                         broken.map(rule -> ", BROKEN " + rule).orElse(""));

@@ -217,6 +217,14 @@ public final class Socket {
         }
     }
 
+    /** Closes, and loses the bytes behind so many, because the kernel has not taken those yet. */
+    public void closeAfter(long bytes) {
+        while (other.incomingBytes > bytes && !other.incoming.isEmpty()) {
+            other.loseAllBut(other.incoming.size() - 1);
+        }
+        closeOrReset();
+    }
+
     /** Closes and takes back what did not arrive yet, from some message on. */
     public void abort() {
         if (!closed) {
@@ -284,6 +292,7 @@ public final class Socket {
             byte[] lost = incoming.removeLast().bytes;
             incomingBytes -= lost == null ? 0 : lost.length;
         }
+        lastDueMicros = incoming.isEmpty() ? 0 : incoming.getLast().dueMicros;
     }
 
     /** Hands over what is due, unless a cut loses it. */
