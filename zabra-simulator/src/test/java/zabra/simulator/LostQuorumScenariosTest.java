@@ -8,6 +8,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.consensus.zab.handover.DiskLag;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
@@ -134,7 +135,7 @@ final class LostQuorumScenariosTest {
         electWithout(QuorumMessage.FollowerInfo.class);
         first.kill();
 
-        assertServesWhenTheOldLeaderReturns();
+        assertServesWhenTheOldLeaderReturns(2);
     }
 
     @Test
@@ -143,7 +144,8 @@ final class LostQuorumScenariosTest {
         electWithout(QuorumMessage.NewLeader.class);
         first.pause(FOR_EVER_MICROS);
 
-        assertServesWhenTheOldLeaderReturns();
+        // The frozen voter may only wait for its disk, so it gets as long as a disk that hangs.
+        assertServesWhenTheOldLeaderReturns(DiskLag.HANGING_TIMEOUTS);
     }
 
     /** The second follower has the higher number and wins. Its epoch stops at that message. */
@@ -155,10 +157,10 @@ final class LostQuorumScenariosTest {
         ensemble.run(100);
     }
 
-    private void assertServesWhenTheOldLeaderReturns() {
+    private void assertServesWhenTheOldLeaderReturns(int timeouts) {
         ensemble.run(ScriptedEnsemble.FAILOVER_MILLIS);
         ensemble.start(leader);
-        ensemble.run(START_MILLIS + 2 * ScriptedEnsemble.FAILOVER_MILLIS);
+        ensemble.run(START_MILLIS + timeouts * ScriptedEnsemble.FAILOVER_MILLIS);
 
         assertThat(List.of(leader, second)).allMatch(Machine::isServing);
     }

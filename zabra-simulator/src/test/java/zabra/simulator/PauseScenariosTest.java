@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.ErrorCode;
@@ -226,18 +227,29 @@ final class PauseScenariosTest {
             ensemble.run(2_500);
             Machine failed = ensemble.serving().leader();
             failed.pause(9_000_000);
-            ensemble.await("another server leads", () -> ensemble.leader() != failed);
-            ensemble.run(1_200);
+            ensemble.run(3_000);
             failed.heal();
             ensemble.run(100);
             ensemble.serving();
-            assertThat(timeouts())
-                    .allMatch(millis -> millis <= 4 * ScriptedEnsemble.FAILOVER_MILLIS);
         }
-        ensemble.run(59_000);
-        ensemble.run(59_000);
-        ensemble.run(5_000);
+        assertThat(timeouts()).allMatch(millis -> millis <= 5 * ScriptedEnsemble.TICK_MILLIS);
+        for (int minute = 0; minute < 5; minute++) {
+            ensemble.run(60_000);
+        }
         assertThat(timeouts()).containsOnly((long) ScriptedEnsemble.FAILOVER_MILLIS);
+    }
+
+    /** ZooKeeper sits out each pause below syncLimit, and no longer one. */
+    @ParameterizedTest
+    @CsvSource({"8000, 0", "11000, 4"})
+    void pausesThatRecurAreSatOutUpToSyncLimit(long pauseMillis, long elections) {
+        long epochBefore = 0;
+        for (int pause = 1; pause <= 6; pause++) {
+            ensemble.leader().pause(pauseMillis * 1_000);
+            ensemble.run(pauseMillis + 5_000);
+            epochBefore = pause == 2 ? ensemble.serving().leader().currentEpoch() : epochBefore;
+        }
+        assertThat(ensemble.leader().currentEpoch() - epochBefore).isEqualTo(elections);
     }
 
     private List<Long> timeouts() {

@@ -109,6 +109,11 @@ public final class Election {
     private boolean mute;
 
     private boolean appointed;
+    private boolean foundLeader;
+
+    /** The winning vote of an elected server that this server has given up. */
+    private Vote abandoned = none(0);
+
     private long decideAt = NEVER;
 
     /**
@@ -155,6 +160,7 @@ public final class Election {
         vote = new Vote(leader, lastZxid, currentEpoch, next);
         phase = Phase.DECIDED;
         appointed = true;
+        foundLeader = false;
     }
 
     private void begin(Phase begun, long nowMillis) {
@@ -184,12 +190,16 @@ public final class Election {
         appointed = false;
     }
 
-    /** The epoch of the elected leader is established. */
+    /**
+     * The epoch of the elected leader is established. The voters are told, because a new connection
+     * repeats the last notification, and an old vote would say that this server has no leader.
+     */
     public void refresh(long epoch) {
         if (phase != Phase.SETTLED) {
             throw new IllegalStateException("epoch " + epoch + " while " + phase);
         }
         vote = new Vote(vote.leader(), vote.zxid(), epoch, vote.round());
+        forOtherVoters(this::tell);
     }
 
     /** Tells a voter that does not follow who leads, and who the members are. */
@@ -219,6 +229,14 @@ public final class Election {
     /** Elections do not wait for that voter until it is heard again. */
     public void markSilent(long voter) {
         silent.add(voter);
+    }
+
+    /**
+     * This server has given up the elected server, and joins it only once its epoch is established.
+     * Otherwise the voters that leave one by one would each find a quorum that still follows.
+     */
+    public void abandon() {
+        abandoned = vote;
     }
 
     /** Whether that voter is unreachable or silent. */
@@ -352,7 +370,7 @@ public final class Election {
 
     /** Another server has a leader. */
     private void onSettled(long from, Ballot ballot, long nowMillis) {
-        if (phase != Phase.ELECTING) {
+        if (phase != Phase.ELECTING || ballot.vote().equals(abandoned)) {
             return;
         }
         settled.put(from, ballot);
@@ -363,7 +381,7 @@ public final class Election {
         // A leader that has not heard of a proposed membership needs no quorum of it.
         if ((sameRound && isElected(round, ballot, roster.quorums()))
                 || isElected(settled, ballot, roster.current().quorums())) {
-            decide(ballot.vote());
+            decide(ballot.vote(), true);
         } else if (sameRound) {
             reckon(nowMillis);
             decideIfDue(nowMillis);
@@ -435,6 +453,11 @@ public final class Election {
         return isLooking() ? Math.min(resending.at(), decideAt) : NEVER;
     }
 
+    /** Whether the other voters had their leader already when this server asked. */
+    public boolean hasFoundLeader() {
+        return foundLeader;
+    }
+
     /** The role that other servers are told. */
     public PeerState state() {
         return state;
@@ -483,11 +506,12 @@ public final class Election {
 
     private void decideIfDue(long nowMillis) {
         if (phase == Phase.ELECTING && nowMillis >= decideAt) {
-            decide(vote);
+            decide(vote, false);
         }
     }
 
-    private void decide(Vote elected) {
+    private void decide(Vote elected, boolean found) {
+        foundLeader = found;
         vote = elected;
         phase = Phase.DECIDED;
         effects.decided(elected);

@@ -14,7 +14,6 @@ final class Candidacy {
     private static final long WITHDRAWN_ZXID = -2;
 
     private boolean withdrawn;
-    private int timeouts;
 
     /** Elections that this server has won in vain although it had withdrawn. */
     private long lateFailures;
@@ -30,27 +29,8 @@ final class Candidacy {
     /** This server is part of an established epoch. */
     void established() {
         withdrawn = false;
-        timeouts = 0;
         lateFailures = 0;
         lastVoteSucceeded = true;
-    }
-
-    /**
-     * How long an elected server waits until a quorum has accepted its epoch. That takes no
-     * transfer of data, and after a split election it never happens. So the wait begins at
-     * syncLimit or {@link ZabOptions.Timing#stallMillis}, whichever is shorter, and doubles up to
-     * initLimit.
-     */
-    int discoveryTicks(ZabOptions.Timing timing) {
-        long first =
-                Math.min(
-                        timing.syncLimit(),
-                        Math.ceilDiv(timing.stallMillis(), timing.tickMillis()));
-        return (int) Math.min(timing.initLimit(), first << timeouts);
-    }
-
-    void timedOut() {
-        timeouts = Math.min(timeouts + 1, Integer.SIZE - 1);
     }
 
     /**

@@ -10,19 +10,18 @@ final class Dialing {
 
     private final PhaseContext member;
     private final long leader;
-    private final long endsAt;
     private int attempts;
     private long nextAt = Learners.NEVER;
 
     Dialing(PhaseContext member, long leader) {
         this.member = member;
         this.leader = leader;
-        endsAt = member.now() + member.ticks(member.options().timing().initLimit());
     }
 
     void dial() {
         attempts++;
         nextAt = Learners.NEVER;
+        member.startWaits().dialBegins(leader);
         member.effects().dialLeader(leader);
     }
 
@@ -44,8 +43,7 @@ final class Dialing {
         return nextAt;
     }
 
-    /** The time at which this server gives up. */
-    long endsAt() {
-        return endsAt;
+    boolean isFirstAttempt() {
+        return attempts == 1;
     }
 }

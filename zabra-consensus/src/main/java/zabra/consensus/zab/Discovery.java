@@ -84,10 +84,6 @@ final class Discovery {
         }
     }
 
-    boolean hasPromised(long sid) {
-        return promised.contains(sid);
-    }
-
     boolean isPromised() {
         return roster.quorums().containsQuorum(promised);
     }

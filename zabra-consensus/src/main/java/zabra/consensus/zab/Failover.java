@@ -1,20 +1,24 @@
 package zabra.consensus.zab;
 
 import zabra.consensus.zab.handover.DiskLag;
+import zabra.protocol.quorum.Notification;
 
 /**
  * What a member remembers about the fast failover from one leader to the next: whether it is on,
  * the lease, and how long a leader may be silent.
  *
- * <p>Two things raise the timeout, and both compare with the configured one, so that neither feeds
- * itself. After a false alarm it is twice the silence, and shrinks again. It also doubles with each
- * leader that fails right after its election, until one leader works.
+ * <p>An early end of a role that proves needless makes the next one later, up to syncLimit. After a
+ * false alarm the timeout is twice the silence, and shrinks again. It also doubles with each leader
+ * that fails right after its election, until one leader works.
  */
 final class Failover {
-    /** A silence of more than this many configured timeouts was a real failure. */
+    /** A single silence raises the timeout to this many configured timeouts at most. */
     private static final int FALSE_ALARM_TIMEOUTS = 4;
 
     private static final long HALF_LIFE_MILLIS = 60_000;
+
+    /** A fault that comes again within this time is one that recurs. */
+    private static final long MEMORY_MILLIS = 5 * HALF_LIFE_MILLIS;
 
     /** A time before every reading of the clock. */
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -22,10 +26,12 @@ final class Failover {
     private final PhaseContext member;
     private final ZabOptions.Timing timing;
     private int intervalMillis;
-    private int startTimeouts;
     private long confirmedMillis = LONG_AGO;
     private long raisedMillis;
     private long raisedAt;
+    private long longSilenceAt = LONG_AGO;
+    private int stalls;
+    private long stallAt = LONG_AGO;
     private int earlyFailures;
     private long servingSince;
     private long deposed = -1;
@@ -53,29 +59,30 @@ final class Failover {
 
     void setInterval(int millis) {
         intervalMillis = millis;
-        startTimeouts = 0;
         servingSince = member.now();
         publish();
     }
 
-    /**
-     * The timeout while an epoch begins. It doubles after each attempt, because all disks may be
-     * slow, or the leader may answer no queries.
-     */
-    long startTimeoutMillis() {
-        return timeoutMillis() << startTimeouts;
+    /** The timeout by which a disk or a link is judged to hang; 0 if the fast failover is off. */
+    long stallTimeoutMillis() {
+        long raised = configuredMillis() << recentStalls();
+        long most = Math.max(configuredMillis(), timing.syncMillis() / DiskLag.HANGING_TIMEOUTS);
+        return isOn() ? Math.min(raised, most) : 0;
     }
 
-    /**
-     * A disk or a transfer that stands still for so long hangs. It doubles like {@link
-     * #startTimeoutMillis}.
-     */
+    /** A disk or a link that stands still for so long hangs. */
     long hangingMillis() {
-        return (DiskLag.HANGING_TIMEOUTS * configuredMillis()) << startTimeouts;
+        return DiskLag.HANGING_TIMEOUTS * stallTimeoutMillis();
     }
 
-    void startTimedOut() {
-        startTimeouts = Math.min(startTimeouts + 1, Short.SIZE);
+    /** A disk or a link that seemed to hang has ended a role. It may only have been slow. */
+    void stallEndedRole() {
+        stalls = Math.min(recentStalls() + 1, Short.SIZE);
+        stallAt = member.now();
+    }
+
+    private int recentStalls() {
+        return member.now() - stallAt < MEMORY_MILLIS ? stalls : 0;
     }
 
     /** See {@link EnsembleEffects#leaseRenewed}. */
@@ -99,24 +106,58 @@ final class Failover {
 
     /** How long a leader may be silent now. */
     long timeoutMillis() {
-        long halvings = Math.clamp((member.now() - raisedAt) / HALF_LIFE_MILLIS, 0, Long.SIZE - 1);
-        long raised = Math.max(raisedMillis >> halvings, configuredMillis() << earlyFailures);
+        long raised = Math.max(learnedMillis(), configuredMillis() << earlyFailures);
         return Math.max(configuredMillis(), Math.min(raised, timing.syncMillis()));
     }
 
+    private long learnedMillis() {
+        long halvings = Math.clamp((member.now() - raisedAt) / HALF_LIFE_MILLIS, 0, Long.SIZE - 1);
+        return raisedMillis >> halvings;
+    }
+
     /** The leader may be configured with a longer timeout than this server. */
-    private long configuredMillis() {
+    long configuredMillis() {
         return Math.max(
                 timing.failoverMillis(),
                 (long) intervalMillis * ZabOptions.Timing.HEARTBEATS_PER_TIMEOUT);
     }
 
-    /** The leader was heard again after this much silence. */
+    /**
+     * The leader was heard again after this much silence. Each election gives all sessions a new
+     * timeout, so the servers must sit out the silences that recur.
+     */
     void silenceEnded(long millis) {
-        long most = FALSE_ALARM_TIMEOUTS * configuredMillis();
+        raise(millis, recurs(millis) ? timing.syncMillis() : singleAlarmMillis());
+    }
+
+    /** This server has stood still for that long. The leader probably runs on a similar machine. */
+    void paused(long millis) {
+        if (recurs(millis)) {
+            raise(millis, timing.syncMillis());
+        }
+    }
+
+    private long singleAlarmMillis() {
+        return FALSE_ALARM_TIMEOUTS * configuredMillis();
+    }
+
+    /** Notes a long silence, and says whether another one came shortly before. */
+    private boolean recurs(long millis) {
+        if (2 * millis <= singleAlarmMillis() || millis >= timing.syncMillis()) {
+            return false;
+        }
+        // Silences that overlap are one.
+        long sinceMillis = member.now() - millis - longSilenceAt;
+        longSilenceAt = member.now();
+        return sinceMillis > 0 && sinceMillis < MEMORY_MILLIS;
+    }
+
+    private void raise(long millis, long most) {
         long before = timeoutMillis();
-        if (millis <= most && 2 * millis > before) {
-            raisedMillis = Math.min(2 * millis, most);
+        // A somewhat shorter silence keeps a raised timeout from shrinking.
+        boolean keeps = learnedMillis() > configuredMillis() && 3 * millis > learnedMillis();
+        if (millis <= most && (2 * millis > before || keeps)) {
+            raisedMillis = Math.max(learnedMillis(), Math.min(2 * millis, most));
             raisedAt = member.now();
             reportRaise(before);
         }
@@ -150,11 +191,13 @@ final class Failover {
         member.voting().election().markSilent(leader);
     }
 
-    /** A vote came from that server. */
-    void voted(long from) {
+    /** A vote came from that server. A leader that has restarted was no false alarm. */
+    void voted(long from, Notification vote) {
         if (from == deposed) {
             deposed = -1;
-            silenceEnded(member.pace().running() - deposedHeardAt);
+            if (!vote.isFirstAfterStart()) {
+                silenceEnded(member.pace().running() - deposedHeardAt);
+            }
         }
     }
 }

@@ -47,13 +47,13 @@ final class Following implements Phase {
     private final Proposals proposals;
     private final Acknowledgements acknowledgements;
     private final LeaderChange leaderChange;
-    private final LeaderTimeout hearing;
     private final LeaderWatch watch;
     private final DiskLag diskLag;
 
     /** The callbacks of forwarded requests to move the leader, the oldest first. */
     private final ArrayDeque<Consumer<MoveAnswer>> movers = new ArrayDeque<>();
 
+    private long heardAt;
     private boolean movable;
     private boolean broken;
 
@@ -85,7 +85,6 @@ final class Following implements Phase {
         acknowledgements =
                 new Acknowledgements(link, epoch, ranges, observes, history.lastLogged());
         leaderChange = new LeaderChange(member, leader, epoch);
-        hearing = new LeaderTimeout(member);
         watch = new LeaderWatch(member, leader, epoch);
         diskLag = member.newDiskLag();
     }
@@ -97,7 +96,7 @@ final class Following implements Phase {
     void start(Heartbeats heartbeats, boolean movable) {
         this.movable = movable;
         watch.configure(heartbeats);
-        hearing.heard();
+        heardAt = member.now();
         link.send(new Ack(Zxid.of(epoch, 0)));
         proposals.confirm();
         member.roster().committed(Zxid.of(epoch, 0));
@@ -156,7 +155,7 @@ final class Following implements Phase {
             watch.busy();
             return;
         }
-        hearing.heard();
+        heardAt = member.now();
         watch.heard();
         try {
             handle(message);
@@ -168,7 +167,7 @@ final class Following implements Phase {
     @Override
     public void progress(Link on) {
         if (on.equals(link)) {
-            hearing.heard();
+            heardAt = member.now();
         }
         excuseSilence(on);
     }
@@ -292,7 +291,7 @@ final class Following implements Phase {
     /** The epoch of the next leader is on disk. */
     @Override
     public void stored(boolean done) {
-        hearing.heard();
+        heardAt = member.now();
         link.send(new Prepared(history.acceptedEpoch()));
     }
 
@@ -300,7 +299,7 @@ final class Following implements Phase {
 
     @Override
     public void time() {
-        if (member.isOver(hearing.deadline(LearningStage.SERVING, null))) {
+        if (member.isOver(silentAt())) {
             fail(" was silent for too long, in state " + LearningStage.SERVING);
         } else if (watch.isLinkDead()) {
             fail(" answers on the election connection, but its link carries nothing");
@@ -311,7 +310,11 @@ final class Following implements Phase {
 
     @Override
     public long nextMillis() {
-        return Math.min(hearing.deadline(LearningStage.SERVING, null), watch.nextMillis());
+        return Math.min(silentAt(), watch.nextMillis());
+    }
+
+    private long silentAt() {
+        return heardAt + member.options().timing().syncMillis();
     }
 
     // ---- stopping

@@ -47,8 +47,7 @@ final class JoiningLeader implements Phase {
     private final PhaseContext member;
     private final History history;
     private final long leader;
-    private final LeaderTimeout hearing;
-    private final JoinWatch watch;
+    private final JoinDeadline deadline;
 
     /** Whether this voter behaves as an observer, because it may have lost its data. */
     private final boolean observes;
@@ -86,8 +85,7 @@ final class JoiningLeader implements Phase {
         this.member = member;
         this.history = member.history();
         this.leader = leader;
-        this.hearing = new LeaderTimeout(member);
-        this.watch = new JoinWatch(member);
+        this.deadline = new JoinDeadline(member, leader);
         this.reserved = reserved;
         observes = member.roster().observes() || !history.isVoting();
     }
@@ -105,13 +103,8 @@ final class JoiningLeader implements Phase {
     /** The leader leads now, so this phase continues. */
     void begin() {
         prospective = false;
-        heard();
+        deadline.heard();
         handleWaiting();
-    }
-
-    private void heard() {
-        hearing.heard();
-        watch.heardOnLink();
     }
 
     private void fail(String why) {
@@ -124,6 +117,7 @@ final class JoiningLeader implements Phase {
 
     private void dialAnew() {
         stage = LearningStage.DIALING;
+        deadline.heard();
         dialing = new Dialing(member, leader);
         dialing.dial();
     }
@@ -135,7 +129,10 @@ final class JoiningLeader implements Phase {
             return;
         }
         link = connected;
-        heard();
+        if (dialing.isFirstAttempt()) {
+            // A server that does not lead accepts each attempt, and closes it later.
+            deadline.heard();
+        }
         stage = LearningStage.INTRODUCED;
         link.send(Introduction.by(member, observes));
     }
@@ -151,35 +148,22 @@ final class JoiningLeader implements Phase {
     /** A leader that has given up needs the vote of this server, and would leave it waiting. */
     @Override
     public void voted(long from, Notification vote) {
-        if (from == leader && vote.state() == PeerState.LEADING) {
-            watch.heard();
-        }
-        if (from != leader
-                && !observes
-                && !prospective
-                && watch.isNeededElsewhere(from, vote, stage)) {
-            watch.giveUp(leader);
-            fail(" is silent in state " + stage + ", and other voters have lost it, too");
+        deadline.voted(from, vote);
+        boolean looks = from == leader && vote.state() == PeerState.LOOKING;
+        if (looks && epoch != 0 && vote.peerEpoch() >= epoch && !prospective) {
+            // The end of the link may wait behind much data, or never come.
+            fail(" has given up epoch " + epoch);
             return;
         }
         boolean unanswered = stage == LearningStage.DIALING || stage == LearningStage.INTRODUCED;
-        if (from == leader
-                && !unanswered
-                && !stage.isOwnWork()
-                && vote.state() == PeerState.LOOKING) {
-            watch.doubt();
-        }
         if (from != leader || !unanswered) {
             return;
         }
         long round = member.voting().round();
-        if (vote.state() == PeerState.LOOKING && vote.electionEpoch() > round) {
+        if (looks && vote.electionEpoch() > round) {
             fail(" has begun another election");
         } else if (vote.leader() != leader && vote.electionEpoch() >= round) {
             fail(" votes for server " + vote.leader());
-        } else if (vote.state() == PeerState.LOOKING && !prospective && watch.isOverdue()) {
-            member.failover().startTimedOut();
-            fail(" still looks for a leader");
         }
     }
 
@@ -235,7 +219,7 @@ final class JoiningLeader implements Phase {
         if (!from.equals(link)) {
             return;
         }
-        heard();
+        deadline.heard();
         if (prospective || stage == LearningStage.TRUNCATING || stage == LearningStage.INSTALLING) {
             waiting.add(message);
             waitingBytes +=
@@ -256,7 +240,7 @@ final class JoiningLeader implements Phase {
     @Override
     public void progress(Link on) {
         if (on.equals(link)) {
-            heard();
+            deadline.heard();
         }
     }
 
@@ -424,7 +408,7 @@ final class JoiningLeader implements Phase {
     @Override
     public void snapshotReceived(Link from, Optional<Membership> membership) {
         if (from.equals(link) && stage == LearningStage.RECEIVING) {
-            heard();
+            deadline.heard();
             ReplicaQuestions.Comparison comparison =
                     history.hasData()
                             ? member.replica()
@@ -534,7 +518,6 @@ final class JoiningLeader implements Phase {
 
     @Override
     public void durable() {
-        watch.heard();
         switch (stage) {
             case PROMISING -> promise();
             case STORING -> store();
@@ -544,7 +527,7 @@ final class JoiningLeader implements Phase {
 
     @Override
     public void stored(boolean done) {
-        heard();
+        deadline.heard();
         switch (stage) {
             case PROMISING -> promise();
             case TRUNCATING -> {
@@ -579,31 +562,35 @@ final class JoiningLeader implements Phase {
 
     @Override
     public void time() {
-        if (member.isOver(hearing.deadline(stage, dialing))) {
-            fail(" was silent for too long, in state " + stage);
-        } else if (member.isOver(watch.doubtEnd())) {
-            member.failover().startTimedOut();
-            fail(" has looked for a leader, and is silent in state " + stage);
-        } else if (nextQuery() <= member.now() && !watch.query(leader)) {
-            fail(" does not answer, in state " + stage);
+        if (member.isOver(deadline.endsAt(stage, prospective))) {
+            giveUp();
         } else if (stage == LearningStage.DIALING && dialing.nextAt() <= member.now()) {
             dialing.dial();
-        } else if (hearing.signOfLifeAt(stage, ranges) <= member.now()) {
-            // Writing to disk may take long, and the leader must not give up.
-            hearing.signOfLife();
+        } else if (nextSignOfLife() <= member.now()) {
+            deadline.sentSignOfLife();
             link.send(new PingReply(0, List.of()));
         }
     }
 
-    @Override
-    public long nextMillis() {
-        long next = Math.min(hearing.deadline(stage, dialing), hearing.signOfLifeAt(stage, ranges));
-        next = Math.min(next, Math.min(nextQuery(), watch.doubtEnd()));
-        return stage == LearningStage.DIALING ? Math.min(next, dialing.nextAt()) : next;
+    private void giveUp() {
+        if (!prospective) {
+            deadline.passed();
+        }
+        // If this server cannot reach the leader, its clients may be better off elsewhere.
+        if (!prospective && stage != LearningStage.DIALING) {
+            member.effects().leaderSilent();
+        }
+        fail(" was silent for too long, in state " + stage);
     }
 
-    private long nextQuery() {
-        return prospective ? Learners.NEVER : watch.nextQuery(stage);
+    private long nextSignOfLife() {
+        return ranges ? deadline.nextSignOfLife(stage) : Learners.NEVER;
+    }
+
+    @Override
+    public long nextMillis() {
+        long next = Math.min(deadline.endsAt(stage, prospective), nextSignOfLife());
+        return stage == LearningStage.DIALING ? Math.min(next, dialing.nextAt()) : next;
     }
 
     @Override

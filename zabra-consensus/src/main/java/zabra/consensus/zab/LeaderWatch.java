@@ -153,14 +153,27 @@ final class LeaderWatch {
             }
             return;
         }
+        if (from == leader && isWinningVote(vote)) {
+            return;
+        }
         boolean lost =
                 vote.query()
                         || vote.state() == PeerState.LOOKING
                         || vote.leader() != leader
                         || vote.peerEpoch() > epoch;
         if (lost) {
-            reports.add(from);
+            reports.add(from, vote);
         }
+    }
+
+    /**
+     * A leader before release 0.7.0 repeats its winning vote on each new election connection. After
+     * a restart the round is low, too, but the vote then names this epoch.
+     */
+    private boolean isWinningVote(Notification vote) {
+        return vote.state() == PeerState.LOOKING
+                && vote.electionEpoch() <= member.voting().round()
+                && vote.peerEpoch() < epoch;
     }
 
     /** Queries the voters if that is due, and ends the calling phase if the leader is gone. */
@@ -189,6 +202,7 @@ final class LeaderWatch {
 
     private void depose() {
         if (isStuck()) {
+            failover.stallEndedRole();
             member.effects().leaderSilent();
             member.voting().election().markSilent(leader);
             member.look("the disk of leader " + leader + " hangs, and a quorum can do without it");

@@ -14,6 +14,7 @@ import zabra.consensus.zab.handover.StepDown;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
@@ -37,7 +38,6 @@ final class Leading implements Phase, Leader {
     private final Learners learners;
     private final StepDown stepDown;
     private final LinkProbes links;
-    private final Desertion desertion;
     private final WaitingVoters waiting;
     private final LearnerHandshake handshake;
     private final DiskLag diskLag;
@@ -68,9 +68,8 @@ final class Leading implements Phase, Leader {
         links = new LinkProbes(member, this);
         diskLag = member.newDiskLag();
         discovery = new Discovery(member, greatestEpoch);
-        desertion = new Desertion(member, learners, predecessor >= 0);
         waiting = new WaitingVoters(member, learners);
-        handshake = new LearnerHandshake(this, member, learners, desertion);
+        handshake = new LearnerHandshake(this, member, learners);
     }
 
     void start(List<Callers.Caller> callers) {
@@ -221,6 +220,7 @@ final class Leading implements Phase, Leader {
                 && learner.isServing()
                 && message.epoch() == epoch
                 && message instanceof LeaseMessage.Reply reply) {
+            learner.bypassed(member.now(), member.failover().timeoutMillis());
             broadcast.answered(learner, reply);
         }
     }
@@ -229,6 +229,7 @@ final class Leading implements Phase, Leader {
 
     /** A learner has said which epoch it has accepted. */
     void reported(LearnerState learner) {
+        waiting.joined(learner.sid());
         discovery.reported(learner);
         checkReports();
     }
@@ -238,18 +239,15 @@ final class Leading implements Phase, Leader {
             epoch = discovery.nextEpoch();
             enter(LeadingStage.PROMISING);
             history.storeAcceptedEpoch(epoch);
+            // The disks work at the same time. This server's promise counts when it is stored.
+            learners.at(LearnerState.Stage.INTRODUCED).forEach(handshake::invite);
         }
     }
 
     /** A learner has accepted the epoch. */
     void promised(LearnerState learner, AckEpoch ack) throws Breach {
-        if (stage == LeadingStage.GATHERING) {
+        if (stage == LeadingStage.PROMISING || stage == LeadingStage.GATHERING) {
             discovery.promised(learner, ack);
-            if (learner.isVoter()
-                    && ack.currentEpoch() == AckEpoch.ALREADY_ACCEPTED
-                    && !discovery.hasPromised(learner.sid())) {
-                waiting.repeatedPromise(learner.sid());
-            }
         }
         learner.promise(ack.lastZxid());
         if (stage == LeadingStage.GATHERING) {
@@ -262,7 +260,6 @@ final class Leading implements Phase, Leader {
     private void checkPromises() {
         if (discovery.isPromised()) {
             enter(LeadingStage.SYNCHRONIZING);
-            waiting.promised();
             member.roster().begin(epoch);
             // Learners are synchronized meanwhile. This server counts when the epoch is on disk.
             history.storeCurrentEpoch(epoch);
@@ -278,11 +275,11 @@ final class Leading implements Phase, Leader {
             case PROMISING -> {
                 enter(LeadingStage.GATHERING);
                 discovery.promisedHere(sid);
-                learners.at(LearnerState.Stage.INTRODUCED).forEach(handshake::invite);
                 checkPromises();
             }
             case SYNCHRONIZING -> {
                 started = true;
+                stageSince = member.now();
                 checkEstablished();
             }
             case ESTABLISHED -> stepDown.preparedHere();
@@ -454,6 +451,11 @@ final class Leading implements Phase, Leader {
     }
 
     @Override
+    public void stallEndedRole() {
+        member.failover().stallEndedRole();
+    }
+
+    @Override
     public void sendLast(HandOver message) {
         for (LearnerState learner : learners.copy()) {
             if (learner.supportsHandover()) {
@@ -466,41 +468,63 @@ final class Leading implements Phase, Leader {
 
     // ---- time
 
-    private int stageTicks() {
-        ZabOptions.Timing timing = member.options().timing();
-        return stage == LeadingStage.SYNCHRONIZING
-                ? timing.initLimit()
-                : member.voting().candidacy().discoveryTicks(timing);
-    }
-
     @Override
     public void voted(long from, Notification notification) {
         if (!member.roster().isVoter(from)) {
             return;
         }
         waiting.voted(from, notification);
-        if (stage == LeadingStage.ESTABLISHED) {
-            desertion.votedInEpoch(from, notification);
-            if (member.failover().isOn() && desertion.hasQuorumLeftSilently()) {
-                // Otherwise this server would win the election with its longer history.
-                member.voting()
-                        .withdraw(
-                                "a quorum of voters has begun an election, and nothing comes from"
-                                        + " them at the quorum port");
-            }
-        } else {
-            desertion.voted(from, notification);
-            if (desertion.isOutvoted()) {
-                member.look("the other voters have chosen another leader");
-            } else if (desertion.hasLeft(from) && desertedAt() <= member.now()) {
-                giveUp("a voter looks for another leader");
-            }
+        if (stage != LeadingStage.ESTABLISHED
+                && notification.state() == PeerState.LEADING
+                && notification.peerEpoch() > history.currentEpoch()
+                && !member.voting().ignores(from, notification)) {
+            member.look("server " + from + " leads a later epoch");
         }
     }
 
-    /** Ends this phase before the epoch is established. */
-    private void giveUp(String why) {
-        if (desertion.isQuorumStayingAway()) {
+    /** When an elected server gives up, unless its epoch makes progress. */
+    private long stageEnd() {
+        return stage == LeadingStage.ESTABLISHED ? NEVER : stageSince + stageWaitMillis();
+    }
+
+    private long stageWaitMillis() {
+        StartWaits waits = member.startWaits();
+        // A voter that has promised this epoch before, or has a newer history, cannot help.
+        boolean hasRepeatedPromises =
+                stage == LeadingStage.GATHERING && learners.hasQuorum(LearnerState.Stage.PROMISED);
+        if (!learners.hasQuorum(LearnerState.Stage.INTRODUCED) || hasRepeatedPromises) {
+            return waits.areShort() || waiting.isAnyLooking() || predecessor >= 0
+                    ? waits.quorumMillis()
+                    : waits.longMillis();
+        }
+        if (stage == LeadingStage.SYNCHRONIZING
+                && (!waits.areShort() || !learners.at(LearnerState.Stage.LOCATING).isEmpty())) {
+            // Neither a transfer to ZooKeeper nor a search in the log shows any progress.
+            return waits.limitMillis();
+        }
+        return waits.areShort() && couldElectionHelp()
+                ? waits.electedStepMillis()
+                : waits.longMillis();
+    }
+
+    /**
+     * While this server waits for its own disk, it cannot know whether the other disks are faster.
+     * The voters know that, and leave.
+     */
+    private boolean couldElectionHelp() {
+        if (stage == LeadingStage.PROMISING || (stage == LeadingStage.SYNCHRONIZING && !started)) {
+            return false;
+        }
+        return waiting.isAnyLooking() || member.voting().isQuorumWithout(sid);
+    }
+
+    private void giveUp() {
+        String why = "no progress for " + stageMillis() + " ms, in state " + stage;
+        member.startWaits().failed();
+        if (learners.hasQuorum(LearnerState.Stage.INTRODUCED)) {
+            member.effects().leaderSilent();
+        }
+        if (seemsUnreachable()) {
             member.voting().withdraw(why + ". The voters do not reach this server's quorum port");
         } else {
             member.look(why);
@@ -508,84 +532,54 @@ final class Leading implements Phase, Leader {
     }
 
     /**
-     * Whether the followers have been silent for a timeout, and an election would find a quorum.
+     * If only some voters look for a leader, this server hears them, and the others have failed.
      */
-    private boolean needsWaitingVoters() {
-        Failover failover = member.failover();
-        if (stage == LeadingStage.ESTABLISHED) {
-            return failover.isOn()
-                    && (!waiting.isEmpty() || synchronizer.waitsForCommit())
-                    && (broadcast.unansweredMillis() >= failover.timeoutMillis()
-                            || waiting.hasDeadLink()
-                            || (!learners.canCommit() && !mayStillJoin()))
-                    && waiting.areNeeded(true);
+    private boolean seemsUnreachable() {
+        if (!learners.hasQuorum(LearnerState.Stage.INTRODUCED)) {
+            return learners.isQuorumAlive();
         }
-        // If voters have deserted, giveUp ends this phase, because it may also have to withdraw.
-        return failover.isEnabled()
-                && !waiting.isEmpty()
-                && desertedAt() == NEVER
-                && waiting.waitedMillis() >= failover.startTimeoutMillis()
-                && waiting.areNeeded(false);
+        return waiting.isAnyLooking() ? waiting.areQuorum() : member.voting().isQuorumWithout(sid);
+    }
+
+    /** Whether no quorum works with this leader, and an election would find one. */
+    private boolean needsWaitingVoters() {
+        if (stage != LeadingStage.ESTABLISHED || !member.failover().isOn()) {
+            return false;
+        }
+        boolean stuck =
+                (waiting.isAnyLooking() || synchronizer.waitsForCommit())
+                        && (broadcast.unansweredMillis() >= member.failover().timeoutMillis()
+                                || (!learners.canCommit() && !mayStillJoin()));
+        return (stuck || waiting.needNewLinks()) && waiting.areNeeded();
     }
 
     /** A follower whose disk hangs still names this leader, so a returning voter can join. */
     private boolean mayStillJoin() {
         return !synchronizer.waitsForCommit()
-                && waiting.waitedMillis() < member.failover().timeoutMillis();
+                && waiting.lookedMillis() < member.failover().timeoutMillis();
     }
 
     private void electWithWaitingVoters() {
-        if (stage == LeadingStage.ESTABLISHED) {
-            member.effects().leaderSilent();
-        } else {
-            member.failover().startTimedOut();
+        boolean unreachable = waiting.areQuorum();
+        if (waiting.needNewLinks() || !learners.canCommit()) {
+            stallEndedRole();
         }
-        member.look("too few followers answer, and other voters look for a leader");
-    }
-
-    private long desertedAt() {
-        return stage == LeadingStage.ESTABLISHED ? NEVER : desertion.endsAt();
-    }
-
-    private long stageEnd() {
-        return stage == LeadingStage.ESTABLISHED ? NEVER : stageSince + member.ticks(stageTicks());
-    }
-
-    /** A server may have been elected although its disk hangs. */
-    private long promiseEnd() {
-        boolean storing =
-                stage == LeadingStage.PROMISING
-                        || (stage == LeadingStage.SYNCHRONIZING && !started);
-        return storing && member.failover().isEnabled()
-                ? stageSince + member.failover().hangingMillis()
-                : NEVER;
-    }
-
-    private long nextQuery() {
-        return stage == LeadingStage.ESTABLISHED ? NEVER : desertion.nextQuery(!waiting.isEmpty());
+        member.effects().leaderSilent();
+        if (unreachable) {
+            // Otherwise this server would win the election with its longer history.
+            member.voting().withdraw("nothing comes from a quorum of voters at the quorum port");
+        } else {
+            member.look("too few followers answer, and other voters wait for a leader");
+        }
     }
 
     @Override
     public void time() {
         waiting.review();
         if (member.isOver(stageEnd())) {
-            int ticks = stageTicks();
-            String limit =
-                    ticks == member.options().timing().initLimit() ? "initLimit" : ticks + " ticks";
-            member.voting().candidacy().timedOut();
-            giveUp("no quorum of followers within " + limit + ", in state " + stage);
-        } else if (member.isOver(desertedAt())) {
-            giveUp("voters look for another leader");
-        } else if (member.isOver(promiseEnd())) {
-            member.failover().startTimedOut();
-            member.look(
-                    "the disk of this server has not stored the epoch for "
-                            + stageMillis()
-                            + " ms");
+            giveUp();
         } else if (needsWaitingVoters()) {
             electWithWaitingVoters();
-        } else if (nextQuery() <= member.now()) {
-            desertion.query();
         } else if (!stepDown.time()) {
             learners.silent().forEach(silent -> drop(silent, learners.complaint(silent), false));
             if (nextPing() <= member.now()) {
@@ -611,15 +605,14 @@ final class Leading implements Phase, Leader {
     }
 
     private long nextPing() {
-        return broadcast == null || stage == LeadingStage.OVER ? NEVER : broadcast.nextPing();
+        // A ping tells the learners to keep waiting, so a server whose disk hangs sends none.
+        return started && stage != LeadingStage.OVER ? broadcast.nextPing() : NEVER;
     }
 
     @Override
     public long nextMillis() {
-        long starting =
-                Math.min(Math.min(stageEnd(), desertedAt()), Math.min(promiseEnd(), nextQuery()));
         return Math.min(
-                Math.min(starting, stepDown.nextMillis()),
+                Math.min(stageEnd(), stepDown.nextMillis()),
                 Math.min(nextPing(), learners.nextSilentAt()));
     }
 

@@ -16,16 +16,14 @@ final class LearnerHandshake {
     private final Leading leading;
     private final PhaseContext member;
     private final Learners learners;
-    private final Desertion desertion;
 
     /** The last number that was given to a learner without one. */
     private long anonymous;
 
-    LearnerHandshake(Leading leading, PhaseContext member, Learners learners, Desertion desertion) {
+    LearnerHandshake(Leading leading, PhaseContext member, Learners learners) {
         this.leading = leading;
         this.member = member;
         this.learners = learners;
-        this.desertion = desertion;
     }
 
     /** A message of a learner that does not serve clients yet. */
@@ -55,7 +53,6 @@ final class LearnerHandshake {
             }
         }
         learner.introduce(introduction);
-        desertion.returned(learner.sid());
         if (learner.isVoter()) {
             member.sawEpoch(learner.acceptedEpoch());
         }
@@ -63,7 +60,7 @@ final class LearnerHandshake {
             leading.reported(learner);
         } else if (learner.isVoter() && learner.acceptedEpoch() > leading.epoch()) {
             onGreaterPromise(learner);
-        } else if (leading.stage() != LeadingStage.PROMISING) {
+        } else {
             invite(learner);
         }
     }

@@ -54,10 +54,16 @@ final class LearnerState implements Leader.Learner {
     /** The newest ping that it has answered, on either connection. */
     private SentPing answered = new SentPing(0, 0, Long.MIN_VALUE);
 
+    // The first and the last of its answers that came only on the election connection, in a row.
+    private long bypassedSince;
+    private long bypassedAt;
+
     LearnerState(Link link, Roster roster, long now) {
         this.link = link;
         this.roster = roster;
         since = now;
+        bypassedSince = now;
+        bypassedAt = now;
         heardAt = now;
     }
 
@@ -96,6 +102,11 @@ final class LearnerState implements Leader.Learner {
     @Override
     public boolean isIntroduced() {
         return isAtLeast(Stage.INTRODUCED);
+    }
+
+    @Override
+    public boolean waitsForLog() {
+        return stage == Stage.PROMISED || stage == Stage.LOCATING;
     }
 
     @Override
@@ -293,6 +304,22 @@ final class LearnerState implements Leader.Learner {
     /** It answered the ping of that round on the election connection. */
     void answeredOnElection(long round) {
         pings.stream().filter(ping -> ping.round == round).findFirst().ifPresent(this::noteAnswer);
+    }
+
+    /** An answer came on the election connection. A gap of that length begins a new row. */
+    void bypassed(long now, long gapMillis) {
+        if (bypassedSince <= heardAt || now - bypassedAt >= gapMillis) {
+            bypassedSince = now;
+        }
+        bypassedAt = now;
+    }
+
+    long bypassedSince() {
+        return bypassedSince;
+    }
+
+    long bypassedAt() {
+        return bypassedAt;
     }
 
     private void noteAnswer(SentPing ping) {

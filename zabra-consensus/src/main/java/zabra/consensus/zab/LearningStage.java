@@ -32,7 +32,15 @@ enum LearningStage {
         return this == PROMISING || isSynchronizingWork();
     }
 
-    /** The same, while the leader waits for the acknowledgement of NEWLEADER. */
+    /** Whether it receives a history or a state, which another leader would send again. */
+    boolean isTransfer() {
+        return this == RECEIVING || this == SYNCHRONIZING;
+    }
+
+    /**
+     * Whether it waits for its own disk, while the leader waits for the acknowledgement of
+     * NEWLEADER.
+     */
     boolean isSynchronizingWork() {
         return this == TRUNCATING || this == INSTALLING || this == STORING;
     }

@@ -4,6 +4,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import zabra.consensus.election.Election;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
 
 /** The voters that have told a learner that they have lost its leader. */
 final class LossReports {
@@ -16,8 +19,11 @@ final class LossReports {
         this.member = member;
     }
 
-    void add(long from) {
-        if (member.roster().isVoter(from)) {
+    /** A voter without data cannot help to elect another leader, so its report does not count. */
+    void add(long from, Notification vote) {
+        if (member.roster().isVoter(from)
+                && vote.zxid() != Election.NO_DATABASE
+                && vote.state() != PeerState.OBSERVING) {
             reports.put(from, member.now());
         }
     }
@@ -26,7 +32,7 @@ final class LossReports {
     boolean areQuorum(long ageMillis) {
         reports.values().removeIf(at -> at < member.now() - ageMillis);
         Set<Long> agreeing = new TreeSet<>(reports.keySet());
-        if (member.roster().votes()) {
+        if (member.roster().votes() && member.history().isVoting()) {
             agreeing.add(member.options().sid());
         }
         return member.roster().quorums().containsQuorum(agreeing);

@@ -36,18 +36,20 @@ final class Pace {
      *
      * @param due the latest time at which it should have begun
      * @param timeout the additional time that others get after this server was suspended
+     * @return for how long this server has stood still before this batch
      */
-    void advance(long nowMillis, long due, int timeout) {
-        if (nowMillis - timeout > due) {
+    long advance(long nowMillis, long due, int timeout) {
+        // An event may have moved a deadline into the past, which is no pause.
+        long lateMillis = nowMillis > due ? nowMillis - Math.max(due, now) : 0;
+        if (lateMillis > timeout) {
             // This batch is late, so this server was suspended. Messages that came meanwhile are
             // only processed now.
             patientUntil = nowMillis + timeout;
         }
-        if (nowMillis > due) {
-            pausedMillis += nowMillis - Math.max(due, now);
-        }
+        pausedMillis += lateMillis;
         now = nowMillis;
         batch++;
+        return lateMillis;
     }
 
     /**

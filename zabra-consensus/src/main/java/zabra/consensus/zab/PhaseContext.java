@@ -26,6 +26,8 @@ interface PhaseContext extends Server {
 
     Failover failover();
 
+    StartWaits startWaits();
+
     @Override
     default long sid() {
         return options().sid();
@@ -50,7 +52,7 @@ interface PhaseContext extends Server {
 
     /** Begins to measure the disk, for one phase. */
     default DiskLag newDiskLag() {
-        return new DiskLag(history(), pace()::running, options().timing().failoverMillis());
+        return new DiskLag(history(), pace()::running, failover()::stallTimeoutMillis);
     }
 
     @Override

@@ -19,6 +19,7 @@ final class Roles implements PhaseContext {
     private final Pace pace = new Pace();
     private final Voting voting;
     private final Failover failover;
+    private final StartWaits startWaits;
     private final Shutdown shutdown;
     private final Preferences preferences;
     private final ClosingLinks closingLinks = new ClosingLinks(this);
@@ -48,6 +49,7 @@ final class Roles implements PhaseContext {
         history = new History(options, recovered, roster, effects);
         voting = new Voting(this);
         failover = new Failover(this);
+        startWaits = new StartWaits(this);
         first = new Looking(this);
         phase = first;
     }
@@ -130,6 +132,11 @@ final class Roles implements PhaseContext {
     @Override
     public Failover failover() {
         return failover;
+    }
+
+    @Override
+    public StartWaits startWaits() {
+        return startWaits;
     }
 
     @Override

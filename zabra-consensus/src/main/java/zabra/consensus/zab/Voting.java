@@ -2,7 +2,9 @@ package zabra.consensus.zab;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
@@ -17,9 +19,6 @@ import zabra.protocol.quorum.Notification;
 final class Voting {
     /** At most this many servers that are not in the configuration can vote early. */
     private static final int EARLY_MAX = 100;
-
-    /** The time between the queries of a server that waits for an epoch to begin. */
-    static final int QUERY_MILLIS = 200;
 
     private final PhaseContext member;
     private final Election election;
@@ -48,10 +47,6 @@ final class Voting {
         return election;
     }
 
-    Candidacy candidacy() {
-        return candidacy;
-    }
-
     /**
      * Voters that are alive have chosen this server, and no quorum of them has come. Ends the
      * calling phase, which must not do anything afterwards.
@@ -70,6 +65,7 @@ final class Voting {
     void established(long epoch) {
         election.refresh(epoch);
         candidacy.established();
+        member.startWaits().established();
         filter.clear();
     }
 
@@ -80,6 +76,13 @@ final class Voting {
             return Optional.of(Abstention.RESTORED);
         }
         return history.abstention();
+    }
+
+    /** Whether the voters that may be alive are a quorum without that one. */
+    boolean isQuorumWithout(long voter) {
+        Set<Long> others = new TreeSet<>(member.roster().quorums().voters());
+        others.removeIf(each -> each == voter || election.isAbsent(each));
+        return member.roster().quorums().containsQuorum(others);
     }
 
     boolean ignores(long from, Notification vote) {
@@ -240,7 +243,8 @@ final class Voting {
     private final class Ballot implements Election.Effects {
         @Override
         public void send(long to, Notification notification) {
-            member.effects().vote(to, notification);
+            boolean fast = member.failover().isEnabled();
+            member.effects().vote(to, fast ? notification.withFastFailover() : notification);
         }
 
         @Override

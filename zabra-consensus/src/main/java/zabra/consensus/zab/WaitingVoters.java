@@ -16,119 +16,106 @@ import zabra.protocol.quorum.PeerState;
  *   <li>A voter that looks for a leader joins only one that a quorum of other voters names.
  *   <li>A follower whose link is dead leaves only if a quorum has lost the leader.
  *   <li>A voter with uncommitted transactions joins only after their commit.
- *   <li>A voter that has promised this epoch before cannot promise it again.
  * </ul>
  */
 final class WaitingVoters {
     private final PhaseContext member;
     private final Learners learners;
 
-    /** The running time since which each voter looks for a leader, or has a dead link. */
-    private final Map<Long, Long> waiting = new TreeMap<>();
-
-    /** The running time at which each voter has last named this server as its leader. */
-    private final Map<Long, Long> supportedAt = new TreeMap<>();
-
-    /** The voters whose repeated promises do not count. They are also in {@link #waiting}. */
-    private final Set<Long> repeating = new TreeSet<>();
+    /** The running time since which each voter looks for a leader. */
+    private final Map<Long, Long> looking = new TreeMap<>();
 
     WaitingVoters(PhaseContext member, Learners learners) {
         this.member = member;
         this.learners = learners;
     }
 
-    /** That voter can only help in a later epoch. */
-    void repeatedPromise(long voter) {
-        repeating.add(voter);
-        waiting.putIfAbsent(voter, member.pace().running());
-    }
-
-    /** A quorum has promised the epoch, so each voter can join. */
-    void promised() {
-        repeating.forEach(waiting::remove);
-        repeating.clear();
-    }
-
     void voted(long voter, Notification vote) {
-        if (repeating.contains(voter)) {
-            return;
-        }
-        if (vote.query() && isServing(voter)) {
-            // This follower suspects its leader.
-            supportedAt.remove(voter);
-            waiting.putIfAbsent(voter, member.pace().running());
-            return;
-        }
-        if (supports(vote)) {
-            supportedAt.put(voter, member.pace().running());
-            waiting.remove(voter);
-            return;
-        }
-        supportedAt.remove(voter);
-        if (vote.state() != PeerState.LOOKING
-                || vote.zxid() == Election.NO_DATABASE
-                || member.voting().ignores(voter, vote)) {
-            waiting.remove(voter);
+        if (vote.state() == PeerState.LOOKING
+                && vote.zxid() != Election.NO_DATABASE
+                && !hasElectedThisServer(vote)
+                && !member.voting().ignores(voter, vote)) {
+            looking.putIfAbsent(voter, member.pace().running());
         } else {
-            waiting.putIfAbsent(voter, member.pace().running());
+            looking.remove(voter);
         }
     }
 
-    /** Until UPTODATE arrives, a follower queries without any suspicion, and answers no ping. */
-    private boolean isServing(long voter) {
-        LearnerState learner = learners.introducedAs(voter);
-        return learner != null && learner.isServing() && learner.answeredRound() > 0;
-    }
-
-    /** Whether the sender follows this server, or has cast the vote that has elected it. */
-    private boolean supports(Notification vote) {
+    /** Whether it is a late vote of the election that this server has won. */
+    private boolean hasElectedThisServer(Notification vote) {
         Election.Vote own = member.voting().election().vote();
         return vote.leader() == own.leader()
-                && (vote.state() != PeerState.LOOKING
-                        || (vote.electionEpoch() == own.round()
-                                && vote.peerEpoch() == own.peerEpoch()));
+                && vote.electionEpoch() == own.round()
+                && vote.peerEpoch() == own.peerEpoch();
+    }
+
+    void joined(long voter) {
+        looking.remove(voter);
     }
 
     /** Forgets the voters that have joined this server, or are gone. */
     void review() {
-        if (!waiting.isEmpty()) {
-            waiting.keySet()
-                    .removeIf(voter ->
-                            (isHeardOnLink(voter) && !repeating.contains(voter))
-                                    || member.voting().election().isAbsent(voter));
-            repeating.retainAll(waiting.keySet());
+        if (!looking.isEmpty()) {
+            Election election = member.voting().election();
+            looking.keySet().removeIf(voter -> isHeardOnLink(voter) || election.isAbsent(voter));
         }
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
+    boolean isAnyLooking() {
+        return !looking.isEmpty();
     }
 
-    /** For how long all waiting voters have waited. */
-    long waitedMillis() {
-        return member.pace().running() - Collections.max(waiting.values());
-    }
-
-    /** Whether a follower has answered only on the election connection for a timeout. */
-    boolean hasDeadLink() {
-        long before = member.pace().running() - timeoutMillis();
-        return !waiting.isEmpty()
-                && waiting.entrySet().stream()
-                        .anyMatch(each -> each.getValue() <= before && isServing(each.getKey()));
+    /** For how long all these voters have looked. */
+    long lookedMillis() {
+        return member.pace().running() - Collections.max(looking.values());
     }
 
     /**
-     * Whether the voters that answer this server are a quorum only with the waiting voters.
-     *
-     * @param established whether a learner that has promised the epoch waits for a commit
+     * Whether only this leader can end the wait for dead links. Followers that are a quorum leave
+     * by themselves, and a voter that receives the history needs no election to complete a quorum.
      */
-    boolean areNeeded(boolean established) {
-        Set<Long> needed = new TreeSet<>(waiting.keySet());
-        if (established) {
-            learners.at(LearnerState.Stage.PROMISED).stream()
-                    .filter(LearnerState::isVoter)
-                    .forEach(learner -> needed.add(learner.sid()));
+    boolean needNewLinks() {
+        for (LearnerState learner : learners.all()) {
+            if (hasDeadLink(learner)) {
+                return !areQuorum()
+                        && learners.at(LearnerState.Stage.SYNCHRONIZING).stream()
+                                .noneMatch(each -> member.roster().isVoter(each.sid()));
+            }
         }
+        return false;
+    }
+
+    /**
+     * Whether a follower answers only on the election connection, although TCP has had the time to
+     * repeat what the link has lost. That may take as long again as the outage has lasted.
+     */
+    private boolean hasDeadLink(LearnerState learner) {
+        long outageMillis = learner.bypassedSince() - learner.heardAt();
+        return outageMillis > 0
+                && learner.isVoter()
+                && member.now() - learner.bypassedAt() < timeoutMillis()
+                && member.now() - learner.bypassedSince()
+                        >= outageMillis + member.failover().hangingMillis();
+    }
+
+    /** The voters that look for a leader, or have a dead link. */
+    private Set<Long> withoutLink() {
+        Set<Long> voters = new TreeSet<>(looking.keySet());
+        learners.all().stream().filter(this::hasDeadLink).forEach(each -> voters.add(each.sid()));
+        return voters;
+    }
+
+    /** Whether these voters could elect a leader without this server. */
+    boolean areQuorum() {
+        return learners.isQuorum(withoutLink());
+    }
+
+    /** Whether the voters that answer this server are a quorum only with the waiting voters. */
+    boolean areNeeded() {
+        Set<Long> needed = withoutLink();
+        learners.at(LearnerState.Stage.PROMISED).stream()
+                .filter(LearnerState::isVoter)
+                .forEach(learner -> needed.add(learner.sid()));
         Set<Long> voters = new TreeSet<>(member.roster().quorums().voters());
         voters.removeIf(voter -> needed.contains(voter) || !answers(voter));
         if (learners.isQuorum(voters)) {
@@ -139,20 +126,9 @@ final class WaitingVoters {
     }
 
     private boolean answers(long voter) {
-        if (voter == member.options().sid()) {
-            return true;
-        }
         LearnerState learner = learners.introducedAs(voter);
-        if (learner != null && (!learner.isVoter() || learners.hangs(learner))) {
-            return false;
-        }
-        // ZooKeeper answers no query, so its silence proves nothing.
-        boolean maySayNothing = learner != null && !learner.hasHeartbeats();
-        Long supported = supportedAt.get(voter);
-        long recentMillis = timeoutMillis() + Voting.QUERY_MILLIS;
-        return maySayNothing
-                || isHeardOnLink(voter)
-                || (supported != null && member.pace().running() - supported < recentMillis);
+        return voter == member.sid()
+                || (isHeardOnLink(voter) && learner.isVoter() && !learners.hangs(learner));
     }
 
     private boolean isHeardOnLink(long voter) {

@@ -64,7 +64,11 @@ public final class Zab implements Consensus {
             pace.begin(nowMillis);
             return;
         }
-        pace.advance(nowMillis, nextMillis(), options.timing().tickMillis() / 2);
+        long pausedMillis =
+                pace.advance(nowMillis, nextMillis(), options.timing().tickMillis() / 2);
+        if (roles.failover().isOn()) {
+            roles.failover().paused(pausedMillis);
+        }
         election.tick(nowMillis);
         roles.takeDecision();
         roles.phase().time();
@@ -93,7 +97,8 @@ public final class Zab implements Consensus {
 
     /** A vote came from that server. */
     public void onVote(long from, Notification notification) {
-        roles.failover().voted(from);
+        roles.failover().voted(from, notification);
+        roles.startWaits().voted(from, notification);
         Phase phase = roles.phase();
         phase.voted(from, notification);
         if (!phase.equals(roles.phase())) {
@@ -141,11 +146,13 @@ public final class Zab implements Consensus {
 
     /** The connection that {@code dialLeader} asked for is open. */
     public void onDialed(long leader, Link link) {
+        roles.startWaits().dialEnded(leader, true);
         dialer(leader).dialed(leader, link);
     }
 
     /** This attempt to connect failed. */
     public void onDialFailed(long leader) {
+        roles.startWaits().dialEnded(leader, false);
         dialer(leader).dialFailed(leader);
     }
 

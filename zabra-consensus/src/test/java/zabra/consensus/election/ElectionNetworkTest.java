@@ -154,6 +154,8 @@ class ElectionNetworkTest {
             ElectionNetwork network = network(seed, Ensembles.of(3, 0));
             network.startAll();
             network.run(5_000, network::isAgreed);
+            // The notifications of the new epoch arrive.
+            network.run(1_000, () -> false);
             Server leader = network.leader();
             network.servers.values().forEach(server -> server.lastZxid = 9);
             long successor = leader.sid == 3 ? 2 : 3;

@@ -253,6 +253,7 @@ class ElectionTest {
     void answersWhoLooksWithWhatIsDecided() {
         Server server = follower();
         server.election.refresh(6);
+        server.takeSent();
         server.hear(3, looking(3, 90, 12, 1));
         assertThat(server.takeSent())
                 .containsExactly(new Sent(3, says(PeerState.FOLLOWING, 2, 7, 1, 6)));
@@ -451,6 +452,7 @@ class ElectionTest {
         server.hear(2, looking(3, 9, 1, 1));
         server.settled(PeerState.LEADING);
         server.election.refresh(2);
+        server.takeSent();
         server.election.leave(2, 12, 2, server.now);
         assertThat(server.election.state()).isEqualTo(PeerState.LOOKING);
         assertThat(server.takeSent())

@@ -24,23 +24,19 @@ final class AfterElectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1, LOOKING", "0, 2, LOOKING", "0, 1, LEADING"})
-    void itGivesUpIfTheOthersFollowAnotherLeaderOfThisRoundOrALaterEpoch(
-            long round, long epoch, Role then) {
+    @CsvSource({"2, LOOKING", "1, LEADING"})
+    void itGivesUpAtOnceIfAnotherServerLeadsALaterEpoch(long epoch, Role then) {
         server.lead(z(1, 2), 1);
-        server.asked();
-        vote(1, PeerState.FOLLOWING, 2, round, epoch);
-        vote(2, PeerState.LEADING, 2, round, epoch);
-        assertThat(server.asked().contains("role LOOKING")).isEqualTo(then == Role.LOOKING);
+        vote(2, PeerState.LEADING, 2, 1, epoch);
+        assertThat(server.zab.role()).isEqualTo(then);
     }
 
     @Test
-    void itGivesUpIfOneVotesForAnotherAndTheOtherIsUnreachable() {
+    void itGivesUpAfterATickIfAVoterHasChosenAnother() {
         server.lead(z(1, 2), 1);
-        server.zab.onReachable(1, false);
         vote(2, PeerState.LOOKING, 2, 1, 1);
-        assertThat(server.zab.lookingBecause())
-                .isEqualTo("the other voters have chosen another leader");
+        server.passStepwise(Recorder.TICK);
+        assertThat(server.zab.lookingBecause()).startsWith("no progress for 1000 ms");
     }
 
     @Test
@@ -56,7 +52,8 @@ final class AfterElectionTest {
         server.lead(z(1, 2), 1);
         server.passStepwise(Recorder.TICK);
         vote(1, PeerState.LOOKING, 1, 2, 1);
-        assertThat(server.zab.lookingBecause()).startsWith("a voter looks for another leader");
+        server.pass(1);
+        assertThat(server.zab.lookingBecause()).startsWith("no progress for 1001 ms");
     }
 
     @Test
@@ -69,44 +66,23 @@ final class AfterElectionTest {
     }
 
     @Test
-    void itAsksTheVotersUntilAQuorumHasConnected() {
-        server = new Recorder(3, STATE, options -> options.withFailover(1_000));
-        server.lead(z(1, 2), 1);
-        for (int i = 0; i < 2; i++) {
-            server.forget();
-            server.passStepwise(Voting.QUERY_MILLIS - 1);
-            assertThat(server.votes()).isEmpty();
-            server.passStepwise(1);
-            assertThat(server.votes()).containsExactly("query 1", "query 2");
-        }
-        server.connect(1, 1, true);
-        server.passStepwise(Voting.QUERY_MILLIS);
-        assertThat(server.votes()).isEmpty();
-    }
-
-    @Test
     void itWithdrawsWhenAQuorumIsAliveAndDoesNotConnect() {
         server.lead(z(1, 2), 1);
         server.zab.onReachable(1, false);
         server.passStepwise(Recorder.SYNC_LIMIT * Recorder.TICK);
         assertThat(server.zab.lookingBecause())
-                .contains("within 5 ticks, in state DISCOVERING", "lets another one lead");
+                .contains("for 5000 ms, in state DISCOVERING", "lets another one lead");
         assertThat(server.lastVote.zxid()).isNegative();
     }
 
     @Test
-    void itDoesNotWithdrawWhenItsVotersHaveCrashedAndWaitsLongerTheNextTime() {
+    void itDoesNotWithdrawWhenItsVotersHaveCrashed() {
         server.lead(z(1, 2), 1);
         server.zab.onReachable(1, false);
         server.zab.onReachable(2, false);
         server.passStepwise(Recorder.SYNC_LIMIT * Recorder.TICK);
-        assertThat(server.zab.lookingBecause()).endsWith("within 5 ticks, in state DISCOVERING");
+        assertThat(server.zab.lookingBecause()).endsWith("for 5000 ms, in state DISCOVERING");
         assertThat(server.lastVote.zxid()).isEqualTo(z(1, 2));
-
-        server.zab.onReachable(1, true);
-        vote(1, PeerState.LOOKING, 3, 2, 1);
-        server.passStepwise(Recorder.INIT_LIMIT * Recorder.TICK);
-        assertThat(server.zab.lookingBecause()).contains("within initLimit");
     }
 
     /** With five voters, one vote elects nobody. */

@@ -144,7 +144,7 @@ final class LeadingRulesTest {
         leader.zab.onVote(1, vote);
         leader.zab.onVote(2, vote);
         leader.connect(1, 2, true);
-        assertThat(leader.asked()).endsWith("accepted epoch 6");
+        assertThat(leader.asked()).endsWith("accepted epoch 6", "link4 LEADERINFO 6 ranges");
     }
 
     @Test

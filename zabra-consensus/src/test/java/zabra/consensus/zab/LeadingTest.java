@@ -51,9 +51,8 @@ final class LeadingTest {
         leader.connect(4, 9, false);
         assertThat(leader.asked()).isEmpty();
         leader.connect(1, 6, false);
-        assertThat(leader.asked()).containsExactly("accepted epoch 7");
-        leader.zab.onAcceptedEpochStored(7);
-        assertThat(leader.asked()).containsExactly("link1 LEADERINFO 7", "link2 LEADERINFO 7");
+        assertThat(leader.asked())
+                .containsExactly("accepted epoch 7", "link1 LEADERINFO 7", "link2 LEADERINFO 7");
     }
 
     @Test
@@ -391,22 +390,12 @@ final class LeadingTest {
     }
 
     @Test
-    void givesUpAtOnceWhenItsVotersAdoptABetterVote() {
-        leader.lead(z(1, 2), 1);
-        leader.asked();
-        Notification better = Notification.of(PeerState.LOOKING, 2, z(1, 3), 1, 1, "");
-        leader.zab.onVote(2, better);
-        assertThat(leader.asked()).isEmpty();
-        leader.zab.onVote(1, better);
-        assertThat(leader.asked()).containsExactly("role LOOKING");
-    }
-
-    @Test
     void whoConnectedBeforeItLedIsTakenOver() {
         leader.connect(1, 1, false);
         assertThat(leader.asked()).isEmpty();
         leader.lead(z(1, 2), 1);
-        assertThat(leader.asked()).containsExactly("role LEADING", "accepted epoch 2");
+        assertThat(leader.asked())
+                .containsExactly("role LEADING", "accepted epoch 2", "link1 LEADERINFO 2");
     }
 
     @Test

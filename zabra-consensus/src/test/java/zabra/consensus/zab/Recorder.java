@@ -121,6 +121,17 @@ final class Recorder implements EnsembleEffects {
                         .withReconfiguration();
     }
 
+    static UnaryOperator<ZabOptions> withTiming(ZabOptions.Timing timing) {
+        return usual ->
+                new ZabOptions(
+                        usual.sid(),
+                        usual.membership(),
+                        usual.reconfig(),
+                        timing,
+                        usual.sync(),
+                        usual.lastCounter());
+    }
+
     /** The transaction that proposes a membership. */
     static Proposal reconfig(Membership next) {
         Slice text = Slice.of(next.text().getBytes(StandardCharsets.UTF_8));

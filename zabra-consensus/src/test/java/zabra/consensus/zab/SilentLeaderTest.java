@@ -1,7 +1,6 @@
 package zabra.consensus.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static zabra.consensus.zab.Recorder.offer;
 import static zabra.consensus.zab.Recorder.txn;
 import static zabra.consensus.zab.Recorder.z;
 
@@ -88,18 +87,7 @@ final class SilentLeaderTest {
     private static long millisOnADelayedLink(int tickMillis, Consumer<RecordedLink> eachHeartbeat) {
         ZabOptions.Timing patient = new ZabOptions.Timing(tickMillis, 30, 30, 200, TIMEOUT);
         Recorder learner =
-                new Recorder(
-                        1,
-                        new ZabState(z(1, 2), z(1, 2), 1, 1),
-                        usual ->
-                                new ZabOptions(
-                                        1,
-                                        usual.membership(),
-                                        usual.reconfig(),
-                                        patient,
-                                        usual.sync(),
-                                        usual.lastCounter(),
-                                        usual.preference()));
+                new Recorder(1, new ZabState(z(1, 2), z(1, 2), 1, 1), Recorder.withTiming(patient));
         RecordedLink delayed = learner.serve(new Heartbeats(HEARTBEAT));
         long start = learner.now();
         for (long round = 1;
@@ -288,8 +276,58 @@ final class SilentLeaderTest {
         follower.forget();
         follower.vote(2, PeerState.LOOKING, 2, 1);
         assertThat(follower.told()).isEmpty();
-        follower.vote(3, PeerState.LOOKING, 3, 1);
+        follower.vote(3, PeerState.LOOKING, 3, 2);
         assertThat(follower.told()).containsExactly("timeout 2600");
+    }
+
+    @Test
+    void aDeposedLeaderThatHasRestartedWasNoFalseAlarm() {
+        healthy(3 * TIMEOUT);
+        millisUntilItLeaves(() -> {});
+        follower.forget();
+        follower.vote(3, PeerState.LOOKING, 3, 1);
+        assertThat(follower.told()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 5000", "300000, 1000"})
+    void aSecondLongSilenceSoonAfterTheFirstRaisesTheTimeoutUpToSyncLimit(int rest, long timeout) {
+        for (int millis : new int[] {rest, 0}) {
+            follower.passStepwise(4_500);
+            link.says(PING, new Lease(0));
+            healthy(millis);
+        }
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(timeout);
+    }
+
+    @Test
+    void onlyASecondLongPauseOfItsOwnRaisesTheTimeout() {
+        follower.pass(3 * TIMEOUT);
+        healthy(10 * TIMEOUT);
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(TIMEOUT);
+        follower.pass(3 * TIMEOUT);
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(5 * TIMEOUT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, FOLLOWING", "2, 1, LOOKING", "1, 2, LOOKING"})
+    void theVoteThatHasElectedTheLeaderReportsNoLoss(long round, long epoch, Role then) {
+        follower.passStepwise(TIMEOUT);
+        follower.zab.onVote(3, Notification.of(PeerState.LOOKING, 3, 0, round, epoch, ""));
+        assertThat(follower.zab.role()).isEqualTo(then);
+    }
+
+    @Test
+    void aVoterWithoutDataReportsNoLoss() {
+        follower.passStepwise(TIMEOUT);
+        follower.zab.onVote(2, Notification.of(PeerState.LOOKING, 2, -1, 1, 0, ""));
+        assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
+    }
+
+    /** A new election connection repeats that notification. */
+    @Test
+    void itsLastNotificationSaysThatItFollows() {
+        assertThat(follower.lastVote.state()).isEqualTo(PeerState.FOLLOWING);
     }
 
     @ParameterizedTest
@@ -316,46 +354,6 @@ final class SilentLeaderTest {
         assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(TIMEOUT);
     }
 
-    @Test
-    void anElectedLeaderThatDoesNotAnswerIsGivenUpAndTheNextGetsLonger() {
-        follower.zab.onClosed(link);
-        for (int timeout : new int[] {TIMEOUT, 2 * TIMEOUT}) {
-            connectToNextLeader();
-            follower.passStepwise(Voting.QUERY_MILLIS + 2L * timeout - 1);
-            assertThat(follower.votes())
-                    .filteredOn("query 2"::equals)
-                    .hasSize(2 * timeout / Voting.QUERY_MILLIS);
-            assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
-            follower.passStepwise(1);
-            assertThat(follower.asked()).endsWith("role LOOKING");
-            assertThat(follower.zab.lookingBecause()).startsWith("leader 2 does not answer");
-        }
-        follower.zab.onVote(3, Notification.of(PeerState.LOOKING, 3, z(1, 2), 9, 2, ""));
-        assertThat(follower.zab.leader()).as("without a wait for server 2").isEqualTo(3);
-    }
-
-    @Test
-    void anElectedLeaderThatAnswersQueriesMayTakeLong() {
-        follower.zab.onClosed(link);
-        connectToNextLeader();
-        for (int i = 0; i < 4; i++) {
-            follower.passStepwise(2 * TIMEOUT);
-            follower.vote(2, PeerState.LEADING, 2, 1);
-        }
-        assertThat(follower.asked()).isEmpty();
-    }
-
-    @Test
-    void anElectedLeaderMayTakeLongToSendItsHistory() {
-        follower.zab.onClosed(link);
-        connectToNextLeader();
-        link.says(Recorder.offer(3));
-        follower.zab.onAcceptedEpochStored(3);
-        link.says(new Diff(z(2, 9)));
-        follower.passStepwise(9 * TIMEOUT);
-        assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
-    }
-
     @ParameterizedTest
     @CsvSource({"5800, false", "6000, true"})
     void aDiskThatHangsIsNamedWhenTheLeaderIsLost(int lag, boolean named) {
@@ -377,46 +375,9 @@ final class SilentLeaderTest {
     }
 
     @Test
-    void anElectedServerWhoseDiskHangsGivesUpAndWaitsLongerNextTime() {
-        Recorder elected =
-                new Recorder(
-                        1,
-                        new ZabState(z(1, 2), z(1, 2), 1, 1),
-                        options -> options.withFailover(100));
-        elected.zab.onClosed(elected.serve(new Heartbeats(20)));
-        for (int attempt = 1; attempt <= 2; attempt++) {
-            Notification vote = Notification.of(PeerState.LOOKING, 1, z(1, 2), 1 + attempt, 2, "");
-            elected.zab.onVote(2, vote);
-            elected.zab.onVote(3, vote);
-            elected.connect(2, 2, true);
-            elected.passStepwise(600L * attempt - 1);
-            assertThat(elected.zab.role()).isEqualTo(Role.LEADING);
-            elected.passStepwise(1);
-            assertThat(elected.zab.lookingBecause())
-                    .endsWith("the epoch for " + 600 * attempt + " ms");
-            elected.zab.onAcceptedEpochStored(2 + attempt);
-        }
-    }
-
-    @Test
     void afterItsOwnPauseTheTimeoutIsAsBefore() {
         follower.pass(3 * TIMEOUT);
         healthy(3 * TIMEOUT);
         assertThat(millisUntilItLeaves(() -> {})).isEqualTo(TIMEOUT);
-    }
-
-    @Test
-    void eachStepOfJoiningRestartsTheWaitForAnElectedLeader() {
-        link.says(txn(2, 1));
-        follower.zab.durable(z(2, 1));
-        follower.zab.onClosed(link);
-        follower.vote(3, PeerState.FOLLOWING, 2, 1);
-        follower.vote(2, PeerState.LEADING, 2, 1);
-        follower.passStepwise(2 * TIMEOUT);
-        link = follower.dialed(2);
-        follower.passStepwise(2 * TIMEOUT);
-        link.says(offer(2));
-        follower.passStepwise(2 * TIMEOUT);
-        assertThat(follower.zab.leader()).isEqualTo(2);
     }
 }

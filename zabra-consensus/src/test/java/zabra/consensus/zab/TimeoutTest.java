@@ -38,9 +38,10 @@ final class TimeoutTest {
             follower.passStepwise(LIMIT - 1);
             follower.zab.onProgress(link);
         }
-        assertThat(follower.asked()).isEmpty();
+        follower.passStepwise(1);
+        assertThat(follower.asked()).containsOnly("link1 PING-REPLY 0x0");
         follower.zab.onProgress(follower.new RecordedLink());
-        follower.passStepwise(LIMIT);
+        follower.passStepwise(LIMIT - 1);
         assertThat(follower.asked()).containsExactly("link1 close", "role LOOKING");
     }
 

@@ -72,15 +72,40 @@ final class WaitingVotersTest {
         assertThat(roleAfter(1)).isEqualTo(Role.LOOKING);
     }
 
-    @Test
-    void anElectedServerElectsAgainForAVoterThatHasPromisedItsEpochBefore() {
-        leader.lead(z(1, 2), 1);
-        var restarted = leader.connect(1, 1, LearnerInfo.withRanges(1, 0).withHeartbeats(true));
-        leader.zab.onAcceptedEpochStored(2);
-        restarted.says(new AckEpoch(z(1, 2), AckEpoch.ALREADY_ACCEPTED));
+    /** After an outage, TCP may need as long again to repeat what the link has lost. */
+    @ParameterizedTest
+    @CsvSource({"100, 3200", "800, 4600"})
+    void aLinkIsDeadOnlyWhenTcpCouldHaveRepeatedItsPackets(long outageMillis, long deadMillis) {
+        establish(true);
+        long start = leader.now();
+        leader.passStepwise(outageMillis);
 
-        assertThat(roleAfter(TIMEOUT - 1)).isEqualTo(Role.LEADING);
-        assertThat(roleAfter(TIMEOUT)).isEqualTo(Role.LOOKING);
+        for (int round = 1; leader.zab.role() == Role.LEADING; round++) {
+            leader.zab.onLeaseMessage(1, new LeaseMessage.Reply(2, round, List.of()));
+            leader.passStepwise(HEARTBEAT);
+        }
+
+        assertThat(leader.now() - start).isEqualTo(deadMillis);
+    }
+
+    @Test
+    void aFollowersQueryAloneCausesNoElection() {
+        establish(true);
+        leader.passStepwise(2 * TIMEOUT);
+        leader.zab.onVote(1, Notification.of(PeerState.FOLLOWING, 3, 0, 1, 2, "").asQuery());
+
+        assertThat(roleAfter(4 * TIMEOUT)).isEqualTo(Role.LEADING);
+    }
+
+    @Test
+    void aLeaderWithdrawsIfAQuorumLooksWhileItsLinksLookOpen() {
+        establish(true);
+        leader.passStepwise(TIMEOUT);
+        looks(1, z(1, 2));
+        looks(2, z(1, 1));
+
+        assertThat(roleAfter(HEARTBEAT)).isEqualTo(Role.LOOKING);
+        assertThat(leader.lastVote.zxid()).isNegative();
     }
 
     @Test
@@ -136,23 +161,5 @@ final class WaitingVotersTest {
         looks(2, z(1, 1));
 
         assertThat(roleAfter(Recorder.SYNC_LIMIT * Recorder.TICK - 1)).isEqualTo(Role.LEADING);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, false, LOOKING", "true, true, LEADING", "false, false, LEADING"})
-    void anElectedServerGivesUpOnlyAFollowerThatCouldAnswerQueriesAndDoesNot(
-            boolean heartbeats, boolean answers, Role then) {
-        synchronize(heartbeats);
-        looks(2, z(1, 1));
-        leader.forget();
-
-        for (int i = 0; i < 10 && leader.zab.role() == Role.LEADING; i++) {
-            leader.passStepwise(HEARTBEAT);
-            if (leader.votes().contains("query 1") && answers) {
-                leader.vote(1, PeerState.FOLLOWING, 3, 1);
-            }
-        }
-
-        assertThat(leader.zab.role()).isEqualTo(then);
     }
 }

@@ -39,7 +39,9 @@ final class MemberChanges {
         if (now.current().version() != inForce.version()) {
             inForce = now.current();
             // The transaction that made the change has to be applied first.
-            parts.serving().stopHolding("the members have changed");
+            if (parts.applier().committed() < inForce.version()) {
+                parts.serving().stopHolding("the members have changed");
+            }
             parts.applier().applyAll();
             parts.applier().describeEnsemble(inForce);
         }

@@ -22,6 +22,7 @@ import zabra.protocol.MarshallingException;
  *    m    proposed, UTF-8   ZooKeeper passes over it
  *    long ZABRAQRY          only in a query; m is then -1 if no change is open
  *    long ZABRAKPR          only with keeper.extensions; m is -1 in the same way
+ *    long ZABRAFST          only if failover.timeoutMs is above 0; m is -1 in the same way
  * </pre>
  *
  * @param state what the sender does
@@ -36,6 +37,7 @@ import zabra.protocol.MarshallingException;
  * @param query whether the sender asks for an answer, because its leader or its followers are
  *     silent
  * @param keeper whether the sender accepts ClickHouse Keeper's requests
+ * @param fastFailover whether the sender has the fast failover. Releases before 0.7.0 never say so
  */
 public record Notification(
         PeerState state,
@@ -47,7 +49,8 @@ public record Notification(
         String config,
         String proposed,
         boolean query,
-        boolean keeper)
+        boolean keeper,
+        boolean fastFailover)
         implements ElectionMessage {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
@@ -59,6 +62,7 @@ public record Notification(
     private static final int LENGTH_40 = 40;
     private static final long QUERY_MARK = 0x5a41_4252_4151_5259L;
     private static final long KEEPER_MARK = 0x5a41_4252_414b_5052L;
+    private static final long FAST_FAILOVER_MARK = 0x5a41_4252_4146_5354L;
 
     /** A notification without a proposed config. */
     public Notification(
@@ -69,7 +73,18 @@ public record Notification(
             long peerEpoch,
             int version,
             String config) {
-        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, false, false);
+        this(
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                null,
+                false,
+                false,
+                false);
     }
 
     /** A notification of today's version, without a proposed config. */
@@ -95,7 +110,8 @@ public record Notification(
                 config,
                 text,
                 query,
-                keeper);
+                keeper,
+                fastFailover);
     }
 
     /** The same as a query. */
@@ -110,7 +126,8 @@ public record Notification(
                 config,
                 proposed,
                 true,
-                keeper);
+                keeper,
+                fastFailover);
     }
 
     /** The same from a server that accepts ClickHouse Keeper's requests. */
@@ -125,7 +142,29 @@ public record Notification(
                 config,
                 proposed,
                 query,
+                true,
+                fastFailover);
+    }
+
+    /** The same from a server whose configuration allows the fast failover. */
+    public Notification withFastFailover() {
+        return new Notification(
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                query,
+                keeper,
                 true);
+    }
+
+    /** Whether the sender looks for a leader, and has not had one since its process began. */
+    public boolean isFirstAfterStart() {
+        return state == PeerState.LOOKING && electionEpoch <= 1;
     }
 
     /**
@@ -145,7 +184,7 @@ public record Notification(
                 .writeLong(peerEpoch)
                 .writeInt(version)
                 .writeBuffer(config.getBytes(StandardCharsets.UTF_8));
-        if (proposed != null || query || keeper) {
+        if (proposed != null || query || keeper || fastFailover) {
             out.writeString(proposed);
         }
         if (query) {
@@ -153,6 +192,9 @@ public record Notification(
         }
         if (keeper) {
             out.writeLong(KEEPER_MARK);
+        }
+        if (fastFailover) {
+            out.writeLong(FAST_FAILOVER_MARK);
         }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
@@ -190,10 +232,12 @@ public record Notification(
         String proposed = version > 1 ? readProposed(in) : null;
         boolean query = false;
         boolean keeper = false;
+        boolean fastFailover = false;
         while (version > 1 && in.remaining() >= Long.BYTES) {
             long mark = in.readLong();
             query |= mark == QUERY_MARK;
             keeper |= mark == KEEPER_MARK;
+            fastFailover |= mark == FAST_FAILOVER_MARK;
         }
         return new Notification(
                 state,
@@ -205,7 +249,8 @@ public record Notification(
                 config,
                 proposed,
                 query,
-                keeper);
+                keeper,
+                fastFailover);
     }
 
     private static String readConfig(JuteReader in) {

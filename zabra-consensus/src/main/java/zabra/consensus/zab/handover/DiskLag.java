@@ -16,7 +16,7 @@ public final class DiskLag {
 
     private final Server.Log history;
     private final LongSupplier runningMillis;
-    private final long timeoutMillis;
+    private final LongSupplier timeoutMillis;
 
     /** A committed transaction that is not on this disk; 0 for none. */
     private long sample;
@@ -30,9 +30,9 @@ public final class DiskLag {
 
     /**
      * @param runningMillis a clock that stands still while this process does not run
-     * @param timeoutMillis the failover timeout; 0 for none
+     * @param timeoutMillis the failover timeout, as stalls have raised it; 0 for none
      */
-    public DiskLag(Server.Log history, LongSupplier runningMillis, long timeoutMillis) {
+    public DiskLag(Server.Log history, LongSupplier runningMillis, LongSupplier timeoutMillis) {
         this.history = history;
         this.runningMillis = runningMillis;
         this.timeoutMillis = timeoutMillis;
@@ -75,7 +75,7 @@ public final class DiskLag {
 
     /** Whether the disks of a quorum are clearly faster. */
     boolean isLate() {
-        return lagMillis() >= LATE_TIMEOUTS * timeoutMillis;
+        return lagMillis() >= LATE_TIMEOUTS * timeoutMillis.getAsLong();
     }
 
     public boolean isHanging() {
@@ -84,7 +84,8 @@ public final class DiskLag {
 
     /** Whether a disk hangs that lags for so long. */
     boolean isHanging(long millis) {
-        return timeoutMillis > 0 && millis >= HANGING_TIMEOUTS * timeoutMillis;
+        long timeout = timeoutMillis.getAsLong();
+        return timeout > 0 && millis >= HANGING_TIMEOUTS * timeout;
     }
 
     public String describe() {

@@ -13,6 +13,9 @@ public interface Leader {
         /** Whether it has said who it is. Until then, only {@link #isServing} may be asked. */
         boolean isIntroduced();
 
+        /** Whether its transfer cannot begin before a commit, or a search in the leader's log. */
+        boolean waitsForLog();
+
         /** Whether it was sent UPTODATE. */
         boolean isServing();
 
@@ -61,6 +64,9 @@ public interface Leader {
 
     /** Whether this server would keep its clients while it looks for a leader. */
     boolean holdsClients();
+
+    /** A slow disk ends this epoch, so the next one gets more time. */
+    void stallEndedRole();
 
     /** Sends the last message to all learners that support a handover, and forgets them. */
     void sendLast(HandOver message);

@@ -1,6 +1,7 @@
 package zabra.consensus.zab.handover;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import zabra.consensus.zab.handover.Leader.Learner;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
@@ -163,7 +164,8 @@ public final class StepDown {
         } else if (full && diskGivenUp && voters.areQuorumWithoutLeader(Learner::isServing)) {
             diskProblem = disk.describe();
             giveUpRole();
-        } else if ((behindMillis > limit || hangs) && keepsQuorumWaiting()) {
+        } else if ((behindMillis > limit && keepsQuorumWaiting(Learner::isIntroduced))
+                || (hangs && keepsQuorumWaiting(Learner::waitsForLog))) {
             diskProblem =
                     "the disk of this server is "
                             + behindMillis
@@ -172,6 +174,7 @@ public final class StepDown {
         } else {
             return hangs && !voters.areQuorumWithoutLeader(learner -> keepsUp(learner, disk));
         }
+        leader.stallEndedRole();
         return false;
     }
 
@@ -180,13 +183,10 @@ public final class StepDown {
                 && !disk.isHanging(server.now() - Math.min(server.now(), learner.owesSince()));
     }
 
-    /**
-     * Whether the others would be a quorum with the voters that have not joined yet. Those may wait
-     * for history on this disk, or for a commit that needs it.
-     */
-    private boolean keepsQuorumWaiting() {
+    /** Whether the followers would be a quorum only with these voters, which have not joined. */
+    private boolean keepsQuorumWaiting(Predicate<Learner> waits) {
         return !voters.areQuorumWithoutLeader(Learner::isServing)
-                && voters.areQuorumWithoutLeader(Learner::isIntroduced);
+                && voters.areQuorumWithoutLeader(waits.or(Learner::isServing));
     }
 
     private boolean isUnderWay() {

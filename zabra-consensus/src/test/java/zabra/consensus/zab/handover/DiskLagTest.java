@@ -9,7 +9,7 @@ final class DiskLagTest {
     private static final long TIMEOUT = 1_000;
 
     private final FakeServer server = new FakeServer();
-    private final DiskLag disk = new DiskLag(server, server::now, TIMEOUT);
+    private final DiskLag disk = new DiskLag(server, server::now, () -> TIMEOUT);
 
     @BeforeEach
     void start() {
@@ -44,7 +44,7 @@ final class DiskLagTest {
 
     @Test
     void withoutAFailoverTimeoutNoDiskHangs() {
-        DiskLag unwatched = new DiskLag(server, server::now, 0);
+        DiskLag unwatched = new DiskLag(server, server::now, () -> 0);
         for (int i = 0; i < 5; i++) {
             server.delivered++;
             unwatched.committed();

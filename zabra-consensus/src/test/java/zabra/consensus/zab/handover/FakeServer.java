@@ -26,6 +26,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
         private final long sid;
         boolean zabra = true;
         boolean serving = true;
+        boolean receives;
         boolean probes;
         boolean connected = true;
         final List<Probe> unanswered = new ArrayList<>();
@@ -40,6 +41,11 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
         @Override
         public boolean isIntroduced() {
             return true;
+        }
+
+        @Override
+        public boolean waitsForLog() {
+            return !serving && !receives;
         }
 
         @Override
@@ -122,6 +128,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     boolean storing;
     boolean logQueueFull = true;
     boolean holdsClients = true;
+    int stalls;
 
     Follower follower(int sid) {
         return followers.get(sid - 2);
@@ -267,6 +274,11 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     @Override
     public boolean holdsClients() {
         return holdsClients;
+    }
+
+    @Override
+    public void stallEndedRole() {
+        stalls++;
     }
 
     @Override

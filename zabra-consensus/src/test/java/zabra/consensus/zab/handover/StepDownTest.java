@@ -417,7 +417,7 @@ final class StepDownTest {
 
     /** This disk lacks a committed transaction since that long ago. */
     private DiskLag diskBehindBy(long millis) {
-        DiskLag disk = new DiskLag(server, server::now, 500);
+        DiskLag disk = new DiskLag(server, server::now, () -> 500);
         server.durable = LAST - 1;
         disk.committed();
         server.now += millis;
@@ -523,7 +523,7 @@ final class StepDownTest {
     void aDiskThatIsBehindAFollowerIsGivenUpIfAQuorumWaitsToJoin(boolean waits) {
         server.follower(4).serving = !waits;
         server.follower(5).serving = !waits;
-        DiskLag disk = new DiskLag(server, server::now, 500);
+        DiskLag disk = new DiskLag(server, server::now, () -> 500);
         server.now = 70_000;
         server.durable = LAST - 1;
         stepDown.checkDisk(disk);
@@ -533,5 +533,23 @@ final class StepDownTest {
         server.now++;
         stepDown.checkDisk(disk);
         assertThat(stepDown.hasStoppedProposing()).isEqualTo(waits);
+        assertThat(server.stalls).isEqualTo(waits ? 1 : 0);
+    }
+
+    @Test
+    void aVoterThatReceivesItsHistoryNeedsNoDiskBeforeSyncLimit() {
+        for (int sid : new int[] {4, 5}) {
+            server.follower(sid).serving = false;
+            server.follower(sid).receives = true;
+        }
+        DiskLag disk = new DiskLag(server, server::now, () -> 500);
+        server.durable = LAST - 1;
+        stepDown.checkDisk(disk);
+        server.now += FakeServer.SYNC_MILLIS;
+        stepDown.checkDisk(disk);
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+        server.now++;
+        stepDown.checkDisk(disk);
+        assertThat(stepDown.hasStoppedProposing()).isTrue();
     }
 }

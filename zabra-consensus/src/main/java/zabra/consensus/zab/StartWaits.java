@@ -1,0 +1,136 @@
+package zabra.consensus.zab;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import zabra.consensus.zab.handover.DiskLag;
+import zabra.protocol.quorum.Notification;
+
+/**
+ * How long the start of an epoch may make no progress, for the elected server and for those that
+ * join it. All links or all disks may be slow, so the waits for a server double when it fails, up
+ * to initLimit.
+ */
+final class StartWaits {
+    private static final int DIAL_TIMEOUTS = 2;
+
+    private final PhaseContext member;
+    private final ZabOptions.Timing timing;
+
+    /** The members whose last vote does not promise the fast failover. */
+    private final Set<Long> unhurried = new TreeSet<>();
+
+    /** The failed attempts of each elected server. Another one's failure says nothing about it. */
+    private final Map<Long, Integer> failures = new TreeMap<>();
+
+    /** The running time at which the oldest open dial to each leader began. */
+    private final Map<Long, Long> dialsBegan = new TreeMap<>();
+
+    /** How long the last successful dial took, with TLS and SASL. It may have been given up. */
+    private long lastDialMillis;
+
+    StartWaits(PhaseContext member) {
+        this.member = member;
+        timing = member.options().timing();
+    }
+
+    /**
+     * The votes of release 0.6.0 have no mark. Such a server has the fast failover if the last
+     * epoch had it, unless the server has restarted since.
+     */
+    void voted(long from, Notification vote) {
+        if (vote.fastFailover()) {
+            unhurried.remove(from);
+        } else if (member.roster().isMember(from)
+                && (vote.isFirstAfterStart() || !member.failover().isOn())) {
+            unhurried.add(from);
+        }
+    }
+
+    /** This server is part of an established epoch. */
+    void established() {
+        failures.clear();
+        if (member.failover().isOn()) {
+            unhurried.clear();
+        }
+    }
+
+    void dialBegins(long leader) {
+        dialsBegan.putIfAbsent(leader, member.pace().running());
+    }
+
+    void dialEnded(long leader, boolean connected) {
+        Long began = dialsBegan.remove(leader);
+        if (began != null && connected) {
+            lastDialMillis = member.pace().running() - began;
+        }
+    }
+
+    /** The server that this one has elected last has made no progress. */
+    void failed() {
+        failures.put(elected(), Math.min(failedAttempts() + 1, Short.SIZE));
+    }
+
+    /**
+     * Whether the short waits apply. ZooKeeper is silent while it prepares an epoch, and an
+     * operator who has switched the fast failover off expects the limits to count.
+     */
+    boolean areShort() {
+        return member.failover().isEnabled() && unhurried.isEmpty();
+    }
+
+    /** For a connection to the elected server. */
+    long dialMillis() {
+        return doubled(firstDialMillis());
+    }
+
+    private long firstDialMillis() {
+        return Math.max(DIAL_TIMEOUTS * member.failover().configuredMillis(), 2 * lastDialMillis);
+    }
+
+    /** For the connections of a quorum. A voter may first have to give up another server. */
+    long quorumMillis() {
+        return doubled(
+                areShort()
+                        ? firstDialMillis() + member.failover().configuredMillis()
+                        : timing.tickMillis());
+    }
+
+    /** For a step that needs the disk of the other server, which sends a sign of life each tick. */
+    long stepMillis() {
+        long hangingMillis = DiskLag.HANGING_TIMEOUTS * member.failover().configuredMillis();
+        return doubled(Math.max(Math.max(hangingMillis, member.ticks(3) / 2), firstDialMillis()));
+    }
+
+    /** The same for the elected server. Its voters give up first, and so tell it that they live. */
+    long electedStepMillis() {
+        return Math.min(stepMillis() + member.failover().configuredMillis(), limitMillis());
+    }
+
+    /** For any step, if another election would only bring the same servers together. */
+    long longMillis() {
+        long limitMillis =
+                Math.min(
+                        Math.min(timing.syncMillis(), timing.stallMillis()) << failedAttempts(),
+                        limitMillis());
+        return areShort() ? Math.max(limitMillis, stepMillis()) : limitMillis;
+    }
+
+    long limitMillis() {
+        return member.ticks(timing.initLimit());
+    }
+
+    /** A partition may make several servers fail twice, so a short wait grows at half the pace. */
+    private long doubled(long firstMillis) {
+        return Math.min(firstMillis << (failedAttempts() / 2), limitMillis());
+    }
+
+    private int failedAttempts() {
+        return failures.getOrDefault(elected(), 0);
+    }
+
+    private long elected() {
+        return member.voting().election().vote().leader();
+    }
+}
