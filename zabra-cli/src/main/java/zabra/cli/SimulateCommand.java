@@ -45,7 +45,8 @@ import zabra.simulator.search.ParallelRuns;
             "  zabra simulate --seeds 1000 --seed 7000   another thousand",
             "  zabra simulate --seed 7042 --trace        one run, with all its events",
             "  zabra simulate --seeds 100 --servers 5",
-            "  zabra simulate search                     every placement of two faults"
+            "  zabra simulate search                     every placement of two faults",
+            "  zabra simulate scoreboard                 gains and costs of the fast failover"
         })
 final class SimulateCommand extends Subcommand {
     static final int FAILURES_MAX = 10;

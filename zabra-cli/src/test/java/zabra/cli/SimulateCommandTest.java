@@ -122,4 +122,19 @@ class SimulateCommandTest {
         assertThat(Run.of("simulate", "search", "--sample", "2000000000").err())
                 .contains("--sample 0 to");
     }
+
+    @Test
+    void theScoreboardPrintsBothTimings() {
+        Run run = Run.of("simulate scoreboard --seeds 2 --list".split(" "));
+
+        assertThat(run.code()).isZero();
+        assertThat(run.out())
+                .contains("seed 1, fast failover, alone", "seed 2, ZooKeeper's timing")
+                .containsPattern("lasting: incidents +2 +2")
+                .doesNotContain("recurring");
+        assertThat(Run.of("simulate scoreboard --seeds 1 --json".split(" ")).out())
+                .contains("\"fastFailover\"", "\"lastingLongestMillis\"");
+        assertThat(Run.of("simulate scoreboard --seeds 0".split(" ")).err())
+                .contains("--seeds must be from 1 to");
+    }
 }

@@ -62,6 +62,7 @@ final class JsonSamples {
             rescue: ~/1.cfg --dry-run
             purge: ~/1.cfg
             simulate: --millis 10ms --servers 1
+            simulate scoreboard: --seeds 1
             simulate search: --script move --faults 0 --sample 0
             version:
             """;

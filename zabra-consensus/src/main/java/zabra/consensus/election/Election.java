@@ -114,6 +114,8 @@ public final class Election {
     /** The winning vote of an elected server that this server has given up. */
     private Vote abandoned = none(0);
 
+    private long abandonedUntil;
+
     private long decideAt = NEVER;
 
     /**
@@ -232,11 +234,12 @@ public final class Election {
     }
 
     /**
-     * This server has given up the elected server, and joins it only once its epoch is established.
-     * Otherwise the voters that leave one by one would each find a quorum that still follows.
+     * Until that time, this server joins the elected server again only if its epoch is established.
+     * Otherwise a voter that leaves would return at once, because the next one has not left yet.
      */
-    public void abandon() {
+    public void abandon(long untilMillis) {
         abandoned = vote;
+        abandonedUntil = untilMillis;
     }
 
     /** Whether that voter is unreachable or silent. */
@@ -370,7 +373,8 @@ public final class Election {
 
     /** Another server has a leader. */
     private void onSettled(long from, Ballot ballot, long nowMillis) {
-        if (phase != Phase.ELECTING || ballot.vote().equals(abandoned)) {
+        if (phase != Phase.ELECTING
+                || (nowMillis < abandonedUntil && ballot.vote().equals(abandoned))) {
             return;
         }
         settled.put(from, ballot);

@@ -30,6 +30,7 @@ final class Failover {
     private long raisedMillis;
     private long raisedAt;
     private long longSilenceAt = LONG_AGO;
+    private long longSilenceMillis;
     private int stalls;
     private long stallAt = LONG_AGO;
     private int earlyFailures;
@@ -122,41 +123,36 @@ final class Failover {
                 (long) intervalMillis * ZabOptions.Timing.HEARTBEATS_PER_TIMEOUT);
     }
 
-    /**
-     * The leader was heard again after this much silence. Each election gives all sessions a new
-     * timeout, so the servers must sit out the silences that recur.
-     */
+    /** The leader was heard again after this much silence. */
     void silenceEnded(long millis) {
-        raise(millis, recurs(millis) ? timing.syncMillis() : singleAlarmMillis());
-    }
-
-    /** This server has stood still for that long. The leader probably runs on a similar machine. */
-    void paused(long millis) {
-        if (recurs(millis)) {
-            raise(millis, timing.syncMillis());
+        if (millis <= FALSE_ALARM_TIMEOUTS * configuredMillis()) {
+            raise(millis, FALSE_ALARM_TIMEOUTS * configuredMillis());
         }
+        noteSilence(millis);
     }
 
-    private long singleAlarmMillis() {
-        return FALSE_ALARM_TIMEOUTS * configuredMillis();
-    }
-
-    /** Notes a long silence, and says whether another one came shortly before. */
-    private boolean recurs(long millis) {
-        if (2 * millis <= singleAlarmMillis() || millis >= timing.syncMillis()) {
-            return false;
+    /**
+     * The leader was silent, or this server has stood still, as the leader's machine may do, too.
+     * Of two long silences, the shorter one is what has recurred.
+     */
+    void noteSilence(long millis) {
+        if (2 * millis <= FALSE_ALARM_TIMEOUTS * configuredMillis()
+                || millis >= timing.syncMillis()) {
+            return;
         }
-        // Silences that overlap are one.
-        long sinceMillis = member.now() - millis - longSilenceAt;
+        long restMillis = member.now() - millis - longSilenceAt;
+        if (restMillis > 0 && restMillis < MEMORY_MILLIS) {
+            raise(Math.min(millis, longSilenceMillis), timing.syncMillis());
+        }
         longSilenceAt = member.now();
-        return sinceMillis > 0 && sinceMillis < MEMORY_MILLIS;
+        longSilenceMillis = millis;
     }
 
     private void raise(long millis, long most) {
         long before = timeoutMillis();
-        // A somewhat shorter silence keeps a raised timeout from shrinking.
+        // Silences vary, so one of a third of the raised timeout already stops its halving.
         boolean keeps = learnedMillis() > configuredMillis() && 3 * millis > learnedMillis();
-        if (millis <= most && (2 * millis > before || keeps)) {
+        if (2 * millis > before || keeps) {
             raisedMillis = Math.max(learnedMillis(), Math.min(2 * millis, most));
             raisedAt = member.now();
             reportRaise(before);

@@ -21,7 +21,7 @@ final class JoinDeadline {
     private final LossReports reports;
     private final long startedAt;
     private long heardAt;
-    private long signOfLifeAt;
+    private long signOfLifeAt = Long.MIN_VALUE / 2;
 
     /** Whether the leader has looked for a leader since its last message. It may have restarted. */
     private boolean leaderLooks;
@@ -37,7 +37,9 @@ final class JoinDeadline {
         startedAt = member.now();
     }
 
-    /** The leader has sent something, or is only now expected to. */
+    /**
+     * Begins the wait again: the leader has sent something, or its next step is due from now on.
+     */
     void heard() {
         heardAt = member.now();
         leaderLooks = false;
@@ -54,7 +56,7 @@ final class JoinDeadline {
     }
 
     /**
-     * @param prospective whether another server still leads
+     * @param prospective whether the previous leader has yet to hand over to this one
      */
     long endsAt(LearningStage stage, boolean prospective) {
         if (stage.isOwnWork()) {
@@ -91,7 +93,7 @@ final class JoinDeadline {
         election.markSilent(leader);
         if (!election.hasFoundLeader() && waits.areShort()) {
             waits.failed();
-            election.abandon();
+            election.abandon(member.now() + waits.electedStepMillis());
         }
     }
 

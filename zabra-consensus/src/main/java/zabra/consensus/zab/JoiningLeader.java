@@ -130,7 +130,7 @@ final class JoiningLeader implements Phase {
         }
         link = connected;
         if (dialing.isFirstAttempt()) {
-            // A server that does not lead accepts each attempt, and closes it later.
+            // A later attempt is no progress: a server that does not lead accepts each one.
             deadline.heard();
         }
         stage = LearningStage.INTRODUCED;

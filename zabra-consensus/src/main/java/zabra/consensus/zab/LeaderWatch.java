@@ -167,8 +167,8 @@ final class LeaderWatch {
     }
 
     /**
-     * A leader before release 0.7.0 repeats its winning vote on each new election connection. After
-     * a restart the round is low, too, but the vote then names this epoch.
+     * A leader before release 0.7.0 repeats its winning vote on each new election connection. That
+     * vote names an earlier epoch, unlike the first vote of a leader that has restarted.
      */
     private boolean isWinningVote(Notification vote) {
         return vote.state() == PeerState.LOOKING

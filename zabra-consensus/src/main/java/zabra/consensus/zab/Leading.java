@@ -294,10 +294,10 @@ final class Leading implements Phase, Leader {
         LearnerState learner = learners.get(link);
         if (learner != null && learner.stage() == LearnerState.Stage.LOCATING) {
             synchronizer.located(learner, found);
+            progress(link);
         }
     }
 
-    /** An election would not be faster than the voters that are already connecting. */
     @Override
     public void progress(Link link) {
         LearnerState learner = learners.get(link);
@@ -489,33 +489,31 @@ final class Leading implements Phase, Leader {
 
     private long stageWaitMillis() {
         StartWaits waits = member.startWaits();
-        // A voter that has promised this epoch before, or has a newer history, cannot help.
-        boolean hasRepeatedPromises =
-                stage == LeadingStage.GATHERING && learners.hasQuorum(LearnerState.Stage.PROMISED);
-        if (!learners.hasQuorum(LearnerState.Stage.INTRODUCED) || hasRepeatedPromises) {
-            return waits.areShort() || waiting.isAnyLooking() || predecessor >= 0
-                    ? waits.quorumMillis()
-                    : waits.longMillis();
+        boolean synchronizing = stage == LeadingStage.SYNCHRONIZING;
+        // If a quorum has answered in this stage, some promises were repeated ones, and do not
+        // count.
+        boolean lacksVoters =
+                !learners.hasQuorum(LearnerState.Stage.INTRODUCED)
+                        || (stage == LeadingStage.GATHERING
+                                && learners.hasQuorum(LearnerState.Stage.PROMISED));
+        // A voter that needs the whole state closes its link, and connects again.
+        boolean hurries =
+                waiting.isAnyLooking()
+                        || (!synchronizing && (waits.areShort() || predecessor >= 0));
+        if (lacksVoters && hurries) {
+            return waits.quorumMillis();
         }
-        if (stage == LeadingStage.SYNCHRONIZING
+        if (synchronizing
                 && (!waits.areShort() || !learners.at(LearnerState.Stage.LOCATING).isEmpty())) {
             // Neither a transfer to ZooKeeper nor a search in the log shows any progress.
             return waits.limitMillis();
         }
-        return waits.areShort() && couldElectionHelp()
+        // If the disk of this server hangs, the voters whose disks work leave by themselves.
+        boolean storing = stage == LeadingStage.PROMISING || (synchronizing && !started);
+        boolean electionHelps = waiting.isAnyLooking() || member.voting().isQuorumWithout(sid);
+        return waits.areShort() && electionHelps && !storing
                 ? waits.electedStepMillis()
                 : waits.longMillis();
-    }
-
-    /**
-     * While this server waits for its own disk, it cannot know whether the other disks are faster.
-     * The voters know that, and leave.
-     */
-    private boolean couldElectionHelp() {
-        if (stage == LeadingStage.PROMISING || (stage == LeadingStage.SYNCHRONIZING && !started)) {
-            return false;
-        }
-        return waiting.isAnyLooking() || member.voting().isQuorumWithout(sid);
     }
 
     private void giveUp() {
@@ -525,15 +523,13 @@ final class Leading implements Phase, Leader {
             member.effects().leaderSilent();
         }
         if (seemsUnreachable()) {
-            member.voting().withdraw(why + ". The voters do not reach this server's quorum port");
+            member.voting().withdraw(why + ". The voters may not reach this server's quorum port");
         } else {
             member.look(why);
         }
     }
 
-    /**
-     * If only some voters look for a leader, this server hears them, and the others have failed.
-     */
+    /** Whether a quorum may be alive, so that the fault is probably that of this server. */
     private boolean seemsUnreachable() {
         if (!learners.hasQuorum(LearnerState.Stage.INTRODUCED)) {
             return learners.isQuorumAlive();

@@ -54,7 +54,7 @@ final class LearnerState implements Leader.Learner {
     /** The newest ping that it has answered, on either connection. */
     private SentPing answered = new SentPing(0, 0, Long.MIN_VALUE);
 
-    // The first and the last of its answers that came only on the election connection, in a row.
+    // When it first and last answered on the election connection, since its link fell silent.
     private long bypassedSince;
     private long bypassedAt;
 
@@ -306,7 +306,10 @@ final class LearnerState implements Leader.Learner {
         pings.stream().filter(ping -> ping.round == round).findFirst().ifPresent(this::noteAnswer);
     }
 
-    /** An answer came on the election connection. A gap of that length begins a new row. */
+    /**
+     * An answer came on the election connection. After a gap of that length, it counts as the
+     * first.
+     */
     void bypassed(long now, long gapMillis) {
         if (bypassedSince <= heardAt || now - bypassedAt >= gapMillis) {
             bypassedSince = now;

@@ -18,16 +18,16 @@ final class StartWaits {
     private final PhaseContext member;
     private final ZabOptions.Timing timing;
 
-    /** The members whose last vote does not promise the fast failover. */
-    private final Set<Long> unhurried = new TreeSet<>();
+    /** The members whose last vote lacks the mark of the fast failover. */
+    private final Set<Long> unmarked = new TreeSet<>();
 
     /** The failed attempts of each elected server. Another one's failure says nothing about it. */
     private final Map<Long, Integer> failures = new TreeMap<>();
 
-    /** The running time at which the oldest open dial to each leader began. */
+    /** The running time at which the last dial to each leader began. */
     private final Map<Long, Long> dialsBegan = new TreeMap<>();
 
-    /** How long the last successful dial took, with TLS and SASL. It may have been given up. */
+    /** How long the last successful dial took, with TLS and SASL, even if it came too late. */
     private long lastDialMillis;
 
     StartWaits(PhaseContext member) {
@@ -41,10 +41,10 @@ final class StartWaits {
      */
     void voted(long from, Notification vote) {
         if (vote.fastFailover()) {
-            unhurried.remove(from);
+            unmarked.remove(from);
         } else if (member.roster().isMember(from)
                 && (vote.isFirstAfterStart() || !member.failover().isOn())) {
-            unhurried.add(from);
+            unmarked.add(from);
         }
     }
 
@@ -52,12 +52,12 @@ final class StartWaits {
     void established() {
         failures.clear();
         if (member.failover().isOn()) {
-            unhurried.clear();
+            unmarked.clear();
         }
     }
 
     void dialBegins(long leader) {
-        dialsBegan.putIfAbsent(leader, member.pace().running());
+        dialsBegan.put(leader, member.pace().running());
     }
 
     void dialEnded(long leader, boolean connected) {
@@ -77,7 +77,7 @@ final class StartWaits {
      * operator who has switched the fast failover off expects the limits to count.
      */
     boolean areShort() {
-        return member.failover().isEnabled() && unhurried.isEmpty();
+        return member.failover().isEnabled() && unmarked.isEmpty();
     }
 
     /** For a connection to the elected server. */
@@ -103,7 +103,9 @@ final class StartWaits {
         return doubled(Math.max(Math.max(hangingMillis, member.ticks(3) / 2), firstDialMillis()));
     }
 
-    /** The same for the elected server. Its voters give up first, and so tell it that they live. */
+    /**
+     * The same for the elected server. It waits longer, so that it first hears its voters leave.
+     */
     long electedStepMillis() {
         return Math.min(stepMillis() + member.failover().configuredMillis(), limitMillis());
     }
@@ -121,7 +123,9 @@ final class StartWaits {
         return member.ticks(timing.initLimit());
     }
 
-    /** A partition may make several servers fail twice, so a short wait grows at half the pace. */
+    /**
+     * Doubles with each second failure. In a partition, many attempts fail however long they wait.
+     */
     private long doubled(long firstMillis) {
         return Math.min(firstMillis << (failedAttempts() / 2), limitMillis());
     }

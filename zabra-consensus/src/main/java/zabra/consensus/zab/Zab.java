@@ -67,7 +67,7 @@ public final class Zab implements Consensus {
         long pausedMillis =
                 pace.advance(nowMillis, nextMillis(), options.timing().tickMillis() / 2);
         if (roles.failover().isOn()) {
-            roles.failover().paused(pausedMillis);
+            roles.failover().noteSilence(pausedMillis);
         }
         election.tick(nowMillis);
         roles.takeDecision();

@@ -301,6 +301,14 @@ final class SilentLeaderTest {
     }
 
     @Test
+    void ofTwoDifferentSilencesOnlyTheShorterOneHasRecurred() {
+        follower.pass(2_500);
+        healthy(10 * TIMEOUT);
+        follower.pass(4_500);
+        assertThat(follower.zab.failoverTimeoutMillis()).isBetween(4_000L, 4_999L);
+    }
+
+    @Test
     void onlyASecondLongPauseOfItsOwnRaisesTheTimeout() {
         follower.pass(3 * TIMEOUT);
         healthy(10 * TIMEOUT);

@@ -147,7 +147,7 @@ final class StartOfEpochTest {
     }
 
     @Test
-    void itJoinsAServerThatItHasGivenUpOnlyOnceItsEpochIsEstablished() {
+    void itJoinsAServerThatItHasJustGivenUpOnlyIfItsEpochIsEstablished() {
         elect(3);
         millisUntilItLooks();
         findLeader();
@@ -155,6 +155,16 @@ final class StartOfEpochTest {
 
         hear(2, Notification.of(PeerState.FOLLOWING, 3, LAST, round, 2, ""));
         hear(3, Notification.of(PeerState.LEADING, 3, LAST, round, 2, ""));
+        assertThat(server.zab.leader()).isEqualTo(3);
+    }
+
+    /** The other voter may wait for its disk for ever, so that the epoch needs this one. */
+    @Test
+    void afterAWhileItJoinsThatServerAgain() {
+        elect(3);
+        millisUntilItLooks();
+        server.passStepwise(STEP + TIMEOUT);
+        findLeader();
         assertThat(server.zab.leader()).isEqualTo(3);
     }
 
@@ -276,6 +286,29 @@ final class StartOfEpochTest {
         server.zab.onAcceptedEpochStored(2);
         assertThat(millisUntilItLooks()).isEqualTo(millis);
         assertThat(server.lastVote.zxid() < 0).as("it has withdrawn").isEqualTo(lives);
+    }
+
+    @Test
+    void aLongSearchInTheLogIsProgressWhenItEnds() {
+        win();
+        RecordedLink voter = server.connect(2, 1, true);
+        server.zab.onAcceptedEpochStored(2);
+        voter.says(new AckEpoch(z(1, 1), 1));
+        server.zab.onCurrentEpochStored(2);
+        server.passStepwise(2 * LONG);
+        server.zab.onLocated(voter, z(1, 1));
+        assertThat(millisUntilItLooks()).isEqualTo(STEP + TIMEOUT);
+    }
+
+    @Test
+    void aVoterThatClosesItsLinkDuringTheSynchronizationMayConnectAgain() {
+        win();
+        RecordedLink voter = server.connect(2, 1, true);
+        server.zab.onAcceptedEpochStored(2);
+        voter.says(new AckEpoch(LAST, 1));
+        server.zab.onCurrentEpochStored(2);
+        server.zab.onClosed(voter);
+        assertThat(millisUntilItLooks()).isEqualTo(STEP + TIMEOUT);
     }
 
     @Test

@@ -38,7 +38,8 @@ final class MemberChanges {
         parts.ports().journal().perform(new DurableStep.Belongs(now));
         if (now.current().version() != inForce.version()) {
             inForce = now.current();
-            // The transaction that made the change has to be applied first.
+            // The tree gets the new members below. Held clients must not see them before their
+            // transaction.
             if (parts.applier().committed() < inForce.version()) {
                 parts.serving().stopHolding("the members have changed");
             }

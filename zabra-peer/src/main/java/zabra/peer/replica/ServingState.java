@@ -133,6 +133,7 @@ final class ServingState {
             disconnectAll();
         }
         boolean held = isHolding();
+        longWait = false;
         if (held) {
             parts.applier().closeUnrecordedMoves();
         }
@@ -216,7 +217,6 @@ final class ServingState {
 
     /** This server is part of an established epoch, and all that was delivered is committed. */
     void established(long newEpoch, boolean leads) {
-        longWait = false;
         parts.applier().commitDelivered();
         // A leader checks new requests against its tree, which must have all transactions.
         parts.applier().applyAll();

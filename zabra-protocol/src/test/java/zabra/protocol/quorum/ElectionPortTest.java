@@ -295,6 +295,8 @@ class ElectionPortTest {
         for (Notification sent :
                 List.of(
                         plain.withKeeper(),
+                        plain.withFastFailover(),
+                        plain.withFastFailover().withKeeper().asQuery(),
                         plain.asQuery(),
                         plain.withKeeper().asQuery().withProposed("b"))) {
             JuteWriter out = new JuteWriter();

@@ -31,7 +31,8 @@ final class EnsembleKeys {
             KEYS.plain("syncLimit", whole(0, 1_000_000, "(ticks)"), 0)
                     .means(
                             "ticks without a message before the leader drops a follower, or a"
-                                    + " follower its leader; required in an ensemble");
+                                + " follower its leader; also the longest recurring pause that the"
+                                + " fast failover learns to sit out; required in an ensemble");
     static final Applied<Integer> FAILOVER_TIMEOUT =
             KEYS.own("failover.timeoutMs", whole(0, 600_000, "milliseconds"), 500)
                     .means(

@@ -119,7 +119,8 @@ final class TrackedSession implements SessionTracker.Session {
             return;
         }
         List<SessionReporter> next = new ArrayList<>(reporters);
-        // Without a number, a server returns as another reporter, so the list needs a bound.
+        // A server that has not reported for a timeout has no lease, so it cannot extend the
+        // session.
         next.removeIf(
                 each -> clock.toHearing(each.arrivedMillis()) < heardMillis() - timeoutMillis);
         next.add(server);
