@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import zabra.interop.ensemble.NamespaceNetwork;
 
 /**
- * The whole table. {@code bench/bad-days} describes the options, which arrive as {@code
+ * Both tables. {@code bench/bad-days} describes the options, which arrive as {@code
  * -Dbaddays.NAME}.
  */
 @Tag("soak")
@@ -21,8 +21,8 @@ final class AllCellsTest {
     void zooKeeperDoesNotDoBetterTwice() throws Exception {
         assumeTrue(NamespaceNetwork.isPossible(), "needs root");
         Pattern chosen = Pattern.compile(option("cells", ""));
-        List<Cell> cells =
-                Cells.all().stream().filter(cell -> chosen.matcher(cell.name()).find()).toList();
+        List<Case> cells =
+                Case.all().stream().filter(cell -> chosen.matcher(cell.title()).find()).toList();
         assertThat(cells).as("the cells that match " + chosen).isNotEmpty();
         // The servers' logs stay, also those of cells that pass.
         Path directory =
@@ -40,6 +40,7 @@ final class AllCellsTest {
                 .run(cells, Integer.parseInt(option("lanes", "1")), directory);
 
         System.out.println(Table.of(results));
+        System.out.println(Table.ofRecurring(results));
         if (Boolean.parseBoolean(option("page", "false"))) {
             Table.write(Supplies.PROJECT.resolve("docs/internals/bad-days.md"), results);
         }

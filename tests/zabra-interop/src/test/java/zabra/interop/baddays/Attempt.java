@@ -11,7 +11,7 @@ record Attempt(Outcome zookeeper, Outcome zabra) {
 
     /**
      * Where Zabra did worse: {@code recovery}, {@code refused sessions}, or words such as {@code
-     * harmed reads} and {@code other latches}.
+     * harmed reads} and {@code other latches}. A {@link Course} adds its own.
      */
     List<String> losses() {
         List<String> losses = new ArrayList<>();
@@ -27,6 +27,9 @@ record Attempt(Outcome zookeeper, Outcome zabra) {
                     losses.add((harmed ? "harmed " : "other ") + Cell.word(measure));
                 }
             }
+        }
+        if (zabra.course() != null) {
+            losses.addAll(zabra.course().lossesAgainst(zookeeper.course()));
         }
         return losses;
     }

@@ -16,7 +16,7 @@ final class CellsTest {
             factors.add(List.of(State.values()).subList(i, i + 2));
         }
         List<List<String>> cells =
-                Cells.all().stream().map(cell -> List.of(cell.name().split("[/,]", -1))).toList();
+                Cells.all().stream().map(cell -> List.of(cell.title().split("[/,]", -1))).toList();
 
         assertThat(cells)
                 .hasSize(Harm.values().length * Role.values().length)

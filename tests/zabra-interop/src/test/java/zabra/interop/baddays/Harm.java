@@ -27,6 +27,9 @@ enum Harm {
     /** Shorter than any timeout of ZooKeeper. */
     static final Duration BRIEF = Duration.ofSeconds(2);
 
+    /** A delay that outlasts every harm. */
+    static final Duration HANG = Duration.ofMinutes(10);
+
     /** Does the harm, and returns when it is over. Throws if the harm did not take effect. */
     void inflict(Site site, Member victim) throws Exception {
         switch (this) {
@@ -34,8 +37,8 @@ enum Harm {
             case DELAY -> LinkHarms.divert(site, victim, Duration.ofMillis(300), 0);
             case LOSS -> LinkHarms.divert(site, victim, Duration.ZERO, 5);
             case CUT -> LinkHarms.cut(site, victim);
-            case SLOW_DISK -> MachineHarms.delaySyncs(site, victim, Duration.ofMillis(400));
-            case HANGING_DISK -> MachineHarms.delaySyncs(site, victim, Duration.ofMinutes(10));
+            case SLOW_DISK -> MachineHarms.delaySyncs(site, victim, Duration.ofMillis(400), LONG);
+            case HANGING_DISK -> MachineHarms.delaySyncs(site, victim, HANG, LONG);
             case FULL_DISK -> MachineHarms.fillDisk(site, victim);
             case PAUSE -> MachineHarms.pause(victim, BRIEF);
             case LONG_PAUSE -> MachineHarms.pause(victim, LONG);

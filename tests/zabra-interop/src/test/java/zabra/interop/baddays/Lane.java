@@ -31,7 +31,7 @@ final class Lane implements AutoCloseable {
     }
 
     /** Runs the cell. If ZooKeeper's outcome is known, only Zabra runs. */
-    Attempt run(Cell cell, Optional<Outcome> known)
+    Attempt run(Case cell, Optional<Outcome> known)
             throws InterruptedException, ExecutionException {
         List<Half> halves = known.isPresent() ? List.of(zabra) : List.of(zabra, zookeeper);
         // No harm begins while the other product's servers still start.
@@ -58,7 +58,7 @@ final class Lane implements AutoCloseable {
     private final class Half {
         private final ServerKind product;
         private Site site;
-        private Cell.Setup setup;
+        private Case.Setup setup;
         private Path home;
         private int cells;
         private Throwable failedStart;
@@ -67,7 +67,7 @@ final class Lane implements AutoCloseable {
             this.product = product;
         }
 
-        void prepare(Cell cell) {
+        void prepare(Case cell) {
             try {
                 if (site == null || !cell.setup().equals(setup) || !site.revive()) {
                     discard();
@@ -84,19 +84,19 @@ final class Lane implements AutoCloseable {
             }
         }
 
-        Outcome run(Cell cell) {
+        Outcome run(Case cell) {
             if (site == null) {
                 return Outcome.failed(failedStart);
             }
             System.out.printf(
-                    "%tT %s: logs in %s%n", System.currentTimeMillis(), cell.name(), home);
+                    "%tT %s: logs in %s%n", System.currentTimeMillis(), cell.title(), home);
             Outcome outcome;
-            try (Trial trial = new Trial(site, cell)) {
-                outcome = trial.run();
+            try {
+                outcome = cell.run(site);
             } catch (Exception | AssertionError e) {
                 outcome = Outcome.failed(e);
             }
-            if (!outcome.recovered() || setup.migration() || ++cells == CELLS_PER_SITE) {
+            if (!outcome.recovered() || setup.isForOneCase() || ++cells == CELLS_PER_SITE) {
                 discard();
             }
             return outcome;

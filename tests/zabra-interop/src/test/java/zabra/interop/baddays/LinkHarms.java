@@ -13,15 +13,14 @@ import zabra.interop.ensemble.SlowLink;
 
 /** Harms to the link between one server and the others. The links to clients stay healthy. */
 final class LinkHarms {
-    private static final String LIMIT = " root tbf rate 5mbit burst 32kb latency 50ms";
     private static final Pattern LIMITED = Pattern.compile("qdisc tbf [^\n]*\n Sent [1-9]");
 
     private LinkHarms() {}
 
     static void limitBandwidth(Site site, Member victim) throws Exception {
         String port = NamespaceNetwork.port(victim.id());
-        site.run(victim, "tc qdisc add dev quorum" + LIMIT);
-        atSwitch(site, "tc qdisc add dev " + port + LIMIT);
+        site.run(victim, "tc qdisc add dev quorum" + limit(5));
+        atSwitch(site, "tc qdisc add dev " + port + limit(5));
         Time.pass(Harm.LONG);
         String counters =
                 site.run(victim, "tc -s qdisc show dev quorum")
@@ -31,6 +30,21 @@ final class LinkHarms {
                 "packets pass both limits: " + counters);
         site.run(victim, "tc qdisc delete dev quorum root");
         atSwitch(site, "tc qdisc delete dev " + port + " root");
+    }
+
+    /** Limits what the server receives, for as long as the site exists. */
+    static void limitIncoming(Site site, Member victim, int mbits) throws IOException {
+        atSwitch(site, "tc qdisc add dev " + NamespaceNetwork.port(victim.id()) + limit(mbits));
+    }
+
+    static void verifyIncoming(Site site, Member victim) throws IOException {
+        String counters =
+                atSwitch(site, "tc -s qdisc show dev " + NamespaceNetwork.port(victim.id()));
+        Harm.verify(LIMITED.matcher(counters).find(), "packets pass the limit: " + counters);
+    }
+
+    private static String limit(int mbits) {
+        return " root tbf rate " + mbits + "mbit burst 32kb latency 50ms";
     }
 
     private static String atSwitch(Site site, String line) throws IOException {
@@ -45,6 +59,14 @@ final class LinkHarms {
         Harm.verify(
                 site.run(victim, "ip link show quorum").contains("NO-CARRIER"),
                 "the link has no carrier");
+        site.network().heal();
+    }
+
+    /** All packets between the two servers are lost, and neither machine sees a broken cable. */
+    static void dropPackets(Site site, Member one, Member other, Duration time)
+            throws InterruptedException {
+        site.network().cut(one.id(), other.id());
+        Time.pass(time);
         site.network().heal();
     }
 

@@ -11,6 +11,8 @@ import zabra.interop.ensemble.Member;
 final class MachineHarms {
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
+    private static final String SYNC_DELAY = "sync-delay";
+
     /** Of each 100 ms. */
     private static final int CPU_MICROS = 2000;
 
@@ -19,15 +21,22 @@ final class MachineHarms {
 
     private MachineHarms() {}
 
+    /** For this time, each sync has this delay. */
+    static void delaySyncs(Site site, Member victim, Duration delay, Duration time)
+            throws Exception {
+        long start = System.nanoTime();
+        beginDelay(site, victim, delay);
+        Time.pass(time.minusNanos(System.nanoTime() - start));
+        endDelay(victim);
+    }
+
     /** See {@code bench/slow-sync.c}. */
-    static void delaySyncs(Site site, Member victim, Duration delay) throws Exception {
+    static void beginDelay(Site site, Member victim, Duration delay) throws Exception {
         String library = site.supplies().slowSync().toString();
         Harm.verify(
                 Files.readString(proc(victim, "maps")).contains(library),
                 "the server has loaded " + library);
-        Path file =
-                Files.write(
-                        victim.directory().resolve("sync-delay"), new byte[(int) delay.toMillis()]);
+        Files.write(victim.directory().resolve(SYNC_DELAY), new byte[(int) delay.toMillis()]);
         Process probe =
                 new ProcessBuilder(
                                 "timeout",
@@ -38,9 +47,11 @@ final class MachineHarms {
                                 "data/myid")
                         .directory(victim.directory().toFile())
                         .start();
-        Time.pass(Harm.LONG);
         Harm.verify(probe.waitFor() == TIMED_OUT, "a sync in the server's directory waits");
-        Files.delete(file);
+    }
+
+    static void endDelay(Member victim) throws IOException {
+        Files.delete(victim.directory().resolve(SYNC_DELAY));
     }
 
     static void fillDisk(Site site, Member victim) throws Exception {

@@ -18,13 +18,13 @@ enum Measure {
         return this == READS || this == WRITES;
     }
 
-    /** The longest gap in milliseconds, or the sum of the counts. */
+    /** The longest gap in milliseconds, or the sum of the counts. Without clients it is 0. */
     long of(Outcome outcome, boolean harmed) {
         var values =
                 outcome.servers().stream()
                         .filter(server -> server.harmed() == harmed)
                         .mapToLong(this::of);
-        return isGap() ? values.max().orElseThrow() : values.sum();
+        return isGap() ? values.max().orElse(0) : values.sum();
     }
 
     private long of(Outcome.Server server) {

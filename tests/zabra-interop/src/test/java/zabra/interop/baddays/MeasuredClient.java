@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -43,12 +45,12 @@ final class MeasuredClient implements AutoCloseable {
     private long longestGapNanos;
 
     /** Connects to the first of these servers. */
-    MeasuredClient(Cell cell, List<InetSocketAddress> servers, boolean writes) {
-        value = writes ? new byte[cell.is(State.LARGE) ? 100_000 : 100] : null;
+    MeasuredClient(Set<State> states, List<InetSocketAddress> servers, boolean writes) {
+        value = writes ? new byte[states.contains(State.LARGE) ? 100_000 : 100] : null;
         Route route = new Route(servers);
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
-        int sessionMillis = cell.is(State.SHORT) ? 6_000 : 30_000;
+        int sessionMillis = states.contains(State.SHORT) ? 6_000 : 30_000;
         CuratorFrameworkFactory.Builder builder =
                 CuratorFrameworkFactory.builder()
                         .connectString(text(servers.getFirst()))
@@ -58,7 +60,7 @@ final class MeasuredClient implements AutoCloseable {
                         .retryPolicy(new RetryNTimes(100, 100))
                         .zookeeperFactory((hosts, timeout, watcher, readOnly) ->
                                 new ZooKeeper(hosts, timeout, watcher, readOnly, route, config));
-        if (cell.is(State.LOGIN)) {
+        if (states.contains(State.LOGIN)) {
             builder.authorization("digest", "app:secret".getBytes(StandardCharsets.UTF_8));
         }
         curator = builder.build();
@@ -95,6 +97,29 @@ final class MeasuredClient implements AutoCloseable {
         latch.start();
         if (!latch.await(Ensemble.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             throw new IllegalStateException(path + " does not get its latch");
+        }
+    }
+
+    /** Creates znodes whose data cannot be compressed. */
+    void createRandom(int znodes, int bytes) throws Exception {
+        Random random = new Random(0);
+        for (int i = 0; i < znodes; i++) {
+            byte[] data = new byte[bytes];
+            random.nextBytes(data);
+            curator.create().forPath(path + "/" + i, data);
+        }
+    }
+
+    /** Whether its server has answered, and said that this znode exists or does not. */
+    boolean finds(String znode, boolean exists) {
+        try {
+            ZooKeeper session = curator.getZookeeperClient().getZooKeeper();
+            return (session.exists(znode, false) != null) == exists;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (Exception e) {
+            return false;
         }
     }
 

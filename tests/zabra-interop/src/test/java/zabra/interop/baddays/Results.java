@@ -29,8 +29,8 @@ final class Results {
         }
     }
 
-    synchronized Optional<Row> of(Cell cell) {
-        return Optional.ofNullable(rows.get(cell.name()));
+    synchronized Optional<Row> of(Case cell) {
+        return Optional.ofNullable(rows.get(cell.title()));
     }
 
     synchronized void put(Row row) throws IOException {

@@ -26,8 +26,12 @@ final class RowTest {
                                 2, "follower", false, calm, new Outcome.Seen(200, 0, 0, expired))));
     }
 
+    private static Outcome recurring(Course course) {
+        return new Outcome("", true, 0, outcome(0, 0).servers().subList(1, 2), course);
+    }
+
     private static Row row(Attempt... attempts) {
-        return new Row(CELL.name(), "build", "date", List.of(attempts));
+        return new Row(CELL.title(), "build", "date", List.of(attempts));
     }
 
     @Test
@@ -45,6 +49,29 @@ final class RowTest {
 
         assertThat(new Attempt(good, new Outcome("", false, 1, good.servers())).losses())
                 .containsExactly("recovery", "refused sessions");
+    }
+
+    @Test
+    void aRecurringFaultToleratesThreeElectionsAndATick() {
+        Outcome zookeeper = recurring(new Course(1, true, 10_000));
+
+        assertThat(new Attempt(zookeeper, recurring(new Course(4, true, 15_500))).losses())
+                .isEmpty();
+        assertThat(new Attempt(zookeeper, recurring(new Course(5, true, 15_501))).losses())
+                .containsExactly("elections", "wait");
+    }
+
+    @Test
+    void anEventThatNeverComesIsALossOfItsOwn() {
+        Attempt attempt =
+                new Attempt(
+                        recurring(new Course(0, true, 21_000)),
+                        recurring(new Course(2, false, 60_000)));
+
+        assertThat(Table.line(new Row("recurring/hiccups", "build", "date", List.of(attempt))))
+                .isEqualTo(
+                        "| hiccups | 0.2 / 0.2 | 0.2 / 0.2 | 2 | 0 | a lock of 20 s | over 60.0"
+                                + " | 21.0 | **worse**: endless wait |");
     }
 
     @Test
@@ -75,8 +102,17 @@ final class RowTest {
     @Test
     void resultsSurviveARestart(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("results.json");
+        Outcome outcome = recurring(new Course(1, true, 2));
+        Row recurring =
+                new Row(
+                        "recurring/pauses",
+                        "build",
+                        "date",
+                        List.of(new Attempt(outcome, outcome)));
         new Results(file).put(row(SLOWER, EQUAL));
+        new Results(file).put(recurring);
 
         assertThat(new Results(file).of(CELL)).contains(row(SLOWER, EQUAL));
+        assertThat(new Results(file).of(RecurringFault.PAUSES)).contains(recurring);
     }
 }

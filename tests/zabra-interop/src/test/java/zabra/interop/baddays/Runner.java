@@ -42,13 +42,13 @@ final class Runner {
     }
 
     /** Runs so many cells at a time, with all files below the directory. */
-    void run(List<Cell> cells, int lanes, Path directory) throws Exception {
-        Map<Cell.Setup, List<Cell>> bySetup =
+    void run(List<Case> cells, int lanes, Path directory) throws Exception {
+        Map<Case.Setup, List<Case>> bySetup =
                 cells.stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        Cell::setup, LinkedHashMap::new, Collectors.toList()));
-        Queue<List<Cell>> groups =
+                                        Case::setup, LinkedHashMap::new, Collectors.toList()));
+        Queue<List<Case>> groups =
                 new ConcurrentLinkedQueue<>(
                         bySetup.values().stream()
                                 .sorted(Comparator.comparingInt(group -> -group.size()))
@@ -58,10 +58,10 @@ final class Runner {
             Callable<Void> work =
                     () -> {
                         try (Lane lane = new Lane(directory, supplies)) {
-                            for (List<Cell> group = groups.poll();
+                            for (List<Case> group = groups.poll();
                                     group != null;
                                     group = groups.poll()) {
-                                for (Cell cell : group) {
+                                for (Case cell : group) {
                                     decide(lane, cell);
                                 }
                             }
@@ -74,7 +74,7 @@ final class Runner {
         }
     }
 
-    private void decide(Lane lane, Cell cell) throws Exception {
+    private void decide(Lane lane, Case cell) throws Exception {
         Optional<Row> stored = results.of(cell).filter(_ -> !again);
         Optional<Row> own = stored.filter(row -> row.build().equals(build));
         if (own.isPresent() && own.get().decided(Explanation.ALL)) {
@@ -91,7 +91,7 @@ final class Runner {
             attempts.add(lane.run(cell, attempts.isEmpty() ? known : Optional.empty()));
             row =
                     new Row(
-                            cell.name(),
+                            cell.title(),
                             build,
                             LocalDate.now(ZoneOffset.UTC).toString(),
                             List.copyOf(attempts));

@@ -18,24 +18,26 @@ import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 
 /**
- * Three voters and an observer of one product, each with a network namespace and a volume, and
- * their name service. One thread uses it at a time.
+ * Three voters of one product and usually an observer, each with a network namespace and a volume,
+ * and their name service. One thread uses it at a time.
  */
 final class Site implements AutoCloseable {
-    static final int SERVERS = 4;
+    static final int VOTERS = 3;
+    static final int SERVERS = VOTERS + 1;
 
     private final ServerKind product;
     private final Supplies supplies;
     private final NameService names = new NameService();
     private final List<Volume> volumes = new ArrayList<>();
     private final List<Relay> kdcRelays = new ArrayList<>();
-    private final NamespaceNetwork network = newNetwork();
+    private final NamespaceNetwork network;
     private Ensemble ensemble;
 
     /** Starts the servers, and waits until all serve. */
-    Site(Path directory, ServerKind product, Cell.Setup setup, Supplies supplies) throws Exception {
+    Site(Path directory, ServerKind product, Case.Setup setup, Supplies supplies) throws Exception {
         this.product = product;
         this.supplies = supplies;
+        network = newNetwork(setup.servers());
         try {
             start(directory, setup);
         } catch (Exception | AssertionError e) {
@@ -45,19 +47,19 @@ final class Site implements AutoCloseable {
     }
 
     /** One at a time, because each network looks for addresses that are not in use yet. */
-    private static synchronized NamespaceNetwork newNetwork() throws IOException {
-        return new NamespaceNetwork(SERVERS);
+    private static synchronized NamespaceNetwork newNetwork(int servers) throws IOException {
+        return new NamespaceNetwork(servers);
     }
 
-    private void start(Path directory, Cell.Setup setup) throws Exception {
-        for (int id = 1; id <= SERVERS; id++) {
+    private void start(Path directory, Case.Setup setup) throws Exception {
+        for (int id = 1; id <= setup.servers(); id++) {
             volumes.add(new Volume(directory.resolve("server" + id).resolve("data")));
         }
         ServerKind first = setup.migration() ? ServerKind.REFERENCE : product;
         ensemble =
                 Ensemble.prepare(
                         directory,
-                        Ensemble.all(first, SERVERS),
+                        Ensemble.all(first, setup.servers()),
                         id -> options(setup, id),
                         List.of(),
                         network);
@@ -71,11 +73,11 @@ final class Site implements AutoCloseable {
         ensemble.awaitAll();
     }
 
-    private static ServerOptions options(Cell.Setup setup, int id) {
+    private static ServerOptions options(Case.Setup setup, int id) {
         ServerOptions options =
                 ServerOptions.defaults()
-                        .with("initLimit", "10")
-                        .with("syncLimit", "5")
+                        .with("initLimit", setup.recurring() ? "30" : "10")
+                        .with("syncLimit", setup.recurring() ? "30" : "5")
                         .with("peerType", id == SERVERS ? "observer" : "participant")
                         .withProperty("interop.child.log", "INFO")
                         // Other flags than the usual ones, so that neither product gets an AOT
@@ -99,7 +101,7 @@ final class Site implements AutoCloseable {
         return options;
     }
 
-    private void equip(Member member, Cell.Setup setup) throws Exception {
+    private void equip(Member member, Case.Setup setup) throws Exception {
         Path home = member.directory();
         String outside = network.outside(member.id());
         Files.writeString(home.resolve("resolv.conf"), names.listen(outside));

@@ -32,7 +32,7 @@ final class SomeCellsTest {
                 Attempt attempt = lane.run(cell, Optional.empty());
 
                 for (Outcome outcome : List.of(attempt.zookeeper(), attempt.zabra())) {
-                    assertThat(outcome.recovered()).as("%s: %s", cell.name(), attempt).isTrue();
+                    assertThat(outcome.recovered()).as("%s: %s", cell.title(), attempt).isTrue();
                     assertThat(Measure.SESSIONS.of(outcome, false)).as("%s", attempt).isZero();
                     if (cell.harm() == Harm.KILL) {
                         assertThat(Measure.LATCHES.of(outcome, true))

@@ -9,27 +9,45 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the results as the table of {@code docs/internals/bad-days.md}. */
+/** Writes the results as the tables of {@code docs/internals/bad-days.md}. */
 final class Table {
     private static final String BEGIN = "<!-- table: written by bench/bad-days -->\n";
+    private static final String BEGIN_RECURRING =
+            "<!-- table of recurring faults: written by bench/bad-days -->\n";
     private static final String END = "<!-- end of table -->\n";
     private static final String HEAD =
             """
             | harm | to | states | harmed server: Zabra | ZooKeeper | other servers: Zabra | ZooKeeper | Zabra is |
             | --- | --- | --- | --- | --- | --- | --- | --- |
             """;
+    private static final String HEAD_RECURRING =
+            """
+            | fault | clients: Zabra | ZooKeeper | elections: Zabra | ZooKeeper | wait for | Zabra | ZooKeeper | Zabra is |
+            | --- | --- | --- | ---: | ---: | --- | ---: | ---: | --- |
+            """;
 
     private Table() {}
 
-    /** Replaces the page's table. */
+    /** Replaces the page's tables. */
     static void write(Path page, Results results) throws IOException {
-        String text = Files.readString(page);
-        String before = text.substring(0, text.indexOf(BEGIN));
-        Files.writeString(page, before + BEGIN + of(results) + text.substring(text.indexOf(END)));
+        String text = replace(Files.readString(page), BEGIN, of(results));
+        Files.writeString(page, replace(text, BEGIN_RECURRING, ofRecurring(results)));
+    }
+
+    private static String replace(String text, String begin, String table) {
+        int start = text.indexOf(begin) + begin.length();
+        return text.substring(0, start) + table + text.substring(text.indexOf(END, start));
     }
 
     static String of(Results results) {
-        List<Cell> cells = Cells.all();
+        return of(results, Cells.all(), HEAD);
+    }
+
+    static String ofRecurring(Results results) {
+        return of(results, List.of(RecurringFault.values()), HEAD_RECURRING);
+    }
+
+    private static String of(Results results, List<? extends Case> cells, String head) {
         List<Row> rows = cells.stream().flatMap(cell -> results.of(cell).stream()).toList();
         return "%d of %d cells, measured on %s with build %s, on %d cores.\n\n%s%s\n"
                 .formatted(
@@ -38,7 +56,7 @@ final class Table {
                         distinct(rows.stream().map(Row::date)),
                         distinct(rows.stream().map(Row::build)),
                         Runtime.getRuntime().availableProcessors(),
-                        HEAD,
+                        head,
                         rows.stream().map(Table::line).collect(Collectors.joining("\n")));
     }
 
@@ -48,13 +66,45 @@ final class Table {
 
     static String line(Row row) {
         List<String> columns =
+                RecurringFault.withTitle(row.cell())
+                        .map(fault -> columns(fault, row.last()))
+                        .orElseGet(() -> columns(row));
+        return "| " + String.join(" | ", columns) + " | " + row.verdict(Explanation.ALL) + " |";
+    }
+
+    private static List<String> columns(Row row) {
+        List<String> columns =
                 new ArrayList<>(List.of(row.cell().replace(",", ", ").split("/", -1)));
         for (boolean harmed : List.of(true, false)) {
             columns.add(figures(row.last().zabra(), harmed));
             columns.add(figures(row.last().zookeeper(), harmed));
         }
-        columns.add(row.verdict(Explanation.ALL));
-        return "| " + String.join(" | ", columns) + " |";
+        return columns;
+    }
+
+    private static List<String> columns(RecurringFault fault, Attempt attempt) {
+        return List.of(
+                Cell.word(fault),
+                figures(attempt.zabra(), false),
+                figures(attempt.zookeeper(), false),
+                elections(attempt.zabra()),
+                elections(attempt.zookeeper()),
+                fault.awaited(),
+                waited(attempt.zabra()),
+                waited(attempt.zookeeper()));
+    }
+
+    private static String elections(Outcome outcome) {
+        return outcome.ran() ? Long.toString(outcome.course().elections()) : "";
+    }
+
+    private static String waited(Outcome outcome) {
+        if (!outcome.ran()) {
+            return "";
+        }
+        Course course = outcome.course();
+        return (course.arrived() ? "" : "over ")
+                + String.format(Locale.ROOT, "%.1f", course.waitMillis() / 1000.0);
     }
 
     private static String figures(Outcome outcome, boolean harmed) {

@@ -5,7 +5,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import zabra.interop.ensemble.Namespaces;
 
 /** A file system in memory for one server, so that no server waits for the disk of another. */
@@ -50,6 +52,18 @@ public final class Volume implements AutoCloseable {
     void free() throws IOException {
         resize(BYTES);
         Files.delete(directory.resolve("filler"));
+    }
+
+    /** Leaves only this file, as on a new disk. */
+    void deleteAllBut(String name) throws IOException {
+        List<Path> kept = List.of(directory, directory.resolve(name));
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                if (!kept.contains(file)) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     private void resize(long bytes) throws IOException {
