@@ -25,7 +25,20 @@ record Explanation(String cells, String losses, String reason) {
                             "A reader knows only its own server, so it waits for each restart. Here"
                                 + " Zabra has no [AOT cache](../machine.md#the-aot-cache), and on"
                                 + " busy cores it then starts more slowly than ZooKeeper. That can"
-                                + " outlast a session of 6 s."));
+                                + " outlast a session of 6 s."),
+                    new Explanation(
+                            "recurring/pauses",
+                            "wait",
+                            "Zabra replaces a paused leader twice before it raises its timeout."
+                                    + " Each election gives the session [its full"
+                                    + " timeout](../failover.md#locks) again."),
+                    new Explanation(
+                            "recurring/lost-quorum",
+                            "endless wait",
+                            "After half a timeout without a quorum, a session has [its full"
+                                + " timeout](../failover.md#locks) again, because its client may be"
+                                + " waiting. Each pause is that long, so the lock stays while the"
+                                + " pauses recur."));
 
     boolean covers(String cell, String loss) {
         return Pattern.compile(cells).matcher(cell).lookingAt() && loss.matches(losses);
