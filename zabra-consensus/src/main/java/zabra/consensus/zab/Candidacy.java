@@ -37,13 +37,14 @@ final class Candidacy {
      * The zxid with which this server votes for itself.
      *
      * @param previous its last vote
+     * @param found whether the others had elected that leader without this server
      */
-    long zxid(long sid, long lastLogged, long epoch, Election.Vote previous) {
+    long zxid(long sid, long lastLogged, long epoch, Election.Vote previous, boolean found) {
         boolean shorter =
                 previous.peerEpoch() == epoch
                         ? previous.zxid() > WITHDRAWN_ZXID && previous.zxid() < lastLogged
                         : previous.peerEpoch() < epoch;
-        if (withdrawn && shorter && !lastVoteSucceeded) {
+        if (withdrawn && shorter && !lastVoteSucceeded && !found) {
             // The others may be unable to begin without the history of this server.
             withdrawn = false;
         }

@@ -136,7 +136,8 @@ final class Failover {
      * Of two long silences, the shorter one is what has recurred.
      */
     void noteSilence(long millis) {
-        if (2 * millis <= FALSE_ALARM_TIMEOUTS * configuredMillis()
+        if (!isOn()
+                || 2 * millis <= FALSE_ALARM_TIMEOUTS * configuredMillis()
                 || millis >= timing.syncMillis()) {
             return;
         }

@@ -88,7 +88,11 @@ final class JoinDeadline {
     }
 
     /** The learner gives the leader up. */
-    void passed() {
+    void passed(LearningStage stage) {
+        // If this server cannot reach the leader, its clients may be better off elsewhere.
+        if (stage != LearningStage.DIALING) {
+            member.effects().leaderSilent();
+        }
         Election election = member.voting().election();
         election.markSilent(leader);
         if (!election.hasFoundLeader() && waits.areShort()) {

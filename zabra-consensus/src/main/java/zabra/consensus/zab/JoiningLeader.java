@@ -574,11 +574,7 @@ final class JoiningLeader implements Phase {
 
     private void giveUp() {
         if (!prospective) {
-            deadline.passed();
-        }
-        // If this server cannot reach the leader, its clients may be better off elsewhere.
-        if (!prospective && stage != LearningStage.DIALING) {
-            member.effects().leaderSilent();
+            deadline.passed(stage);
         }
         fail(" was silent for too long, in state " + stage);
     }

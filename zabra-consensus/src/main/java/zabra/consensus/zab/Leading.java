@@ -532,7 +532,7 @@ final class Leading implements Phase, Leader {
     /** Whether a quorum may be alive, so that the fault is probably that of this server. */
     private boolean seemsUnreachable() {
         if (!learners.hasQuorum(LearnerState.Stage.INTRODUCED)) {
-            return learners.isQuorumAlive();
+            return member.voting().isQuorumWithout(-1);
         }
         return waiting.isAnyLooking() ? waiting.areQuorum() : member.voting().isQuorumWithout(sid);
     }

@@ -93,14 +93,6 @@ final class Learners {
         return isQuorum(sids);
     }
 
-    /** Whether the voters that may be alive are a quorum with this server. */
-    boolean isQuorumAlive() {
-        Set<Long> alive = new TreeSet<>(roster.quorums().voters());
-        alive.removeIf(
-                voter -> member.voting().election().isAbsent(voter) && introducedAs(voter) == null);
-        return isQuorum(alive);
-    }
-
     /** See {@link Zab#change}. */
     Membership change(MembershipRequest request, long of, long zxid)
             throws MembershipRefusedException {

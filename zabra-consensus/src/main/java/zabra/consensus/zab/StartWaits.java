@@ -91,10 +91,8 @@ final class StartWaits {
 
     /** For the connections of a quorum. A voter may first have to give up another server. */
     long quorumMillis() {
-        return doubled(
-                areShort()
-                        ? firstDialMillis() + member.failover().configuredMillis()
-                        : timing.tickMillis());
+        long shortMillis = firstDialMillis() + member.failover().configuredMillis();
+        return doubled(areShort() ? shortMillis : timing.tickMillis());
     }
 
     /** For a step that needs the disk of the other server, which sends a sign of life each tick. */
@@ -112,11 +110,8 @@ final class StartWaits {
 
     /** For any step, if another election would only bring the same servers together. */
     long longMillis() {
-        long limitMillis =
-                Math.min(
-                        Math.min(timing.syncMillis(), timing.stallMillis()) << failedAttempts(),
-                        limitMillis());
-        return areShort() ? Math.max(limitMillis, stepMillis()) : limitMillis;
+        long millis = Math.min(timing.syncMillis(), timing.stallMillis()) << failedAttempts();
+        return Math.clamp(millis, areShort() ? stepMillis() : 0, limitMillis());
     }
 
     long limitMillis() {
@@ -124,10 +119,10 @@ final class StartWaits {
     }
 
     /**
-     * Doubles with each second failure. In a partition, many attempts fail however long they wait.
+     * Doubles with each third failure. In a partition, many attempts fail however long they wait.
      */
     private long doubled(long firstMillis) {
-        return Math.min(firstMillis << (failedAttempts() / 2), limitMillis());
+        return Math.min(firstMillis << (failedAttempts() / 3), limitMillis());
     }
 
     private int failedAttempts() {

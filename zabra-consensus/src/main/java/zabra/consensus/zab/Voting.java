@@ -78,7 +78,7 @@ final class Voting {
         return history.abstention();
     }
 
-    /** Whether the voters that may be alive are a quorum without that one. */
+    /** Whether the voters that may be alive are a quorum without that one; -1 for none. */
     boolean isQuorumWithout(long voter) {
         Set<Long> others = new TreeSet<>(member.roster().quorums().voters());
         others.removeIf(each -> each == voter || election.isAbsent(each));
@@ -182,7 +182,13 @@ final class Voting {
         member.effects().abstains(abstention);
         if (abstention.isEmpty()) {
             long sid = member.options().sid();
-            long zxid = candidacy.zxid(sid, history.lastLogged(), epoch, election.vote());
+            long zxid =
+                    candidacy.zxid(
+                            sid,
+                            history.lastLogged(),
+                            epoch,
+                            election.vote(),
+                            election.hasFoundLeader());
             election.look(zxid, epoch, member.now());
         } else {
             // With epoch 0, empty voters would take the ensemble for a new one.

@@ -64,11 +64,8 @@ public final class Zab implements Consensus {
             pace.begin(nowMillis);
             return;
         }
-        long pausedMillis =
-                pace.advance(nowMillis, nextMillis(), options.timing().tickMillis() / 2);
-        if (roles.failover().isOn()) {
-            roles.failover().noteSilence(pausedMillis);
-        }
+        long paused = pace.advance(nowMillis, nextMillis(), options.timing().tickMillis() / 2);
+        roles.failover().noteSilence(paused);
         election.tick(nowMillis);
         roles.takeDecision();
         roles.phase().time();

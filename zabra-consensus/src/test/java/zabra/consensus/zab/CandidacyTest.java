@@ -102,7 +102,9 @@ final class CandidacyTest {
     void aWithdrawnServerRunsAgainAfterAVoteForAnEarlierEpoch() {
         Candidacy candidacy = new Candidacy();
         candidacy.withdraw();
-        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, FIRST, 2, 1))).isNegative();
-        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, 5, 0, 1))).isEqualTo(SECOND);
+        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, FIRST, 2, 1), false))
+                .isNegative();
+        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, 5, 0, 1), false))
+                .isEqualTo(SECOND);
     }
 }

@@ -88,14 +88,14 @@ final class StartOfEpochTest {
     // ---- a joining voter
 
     @Test
-    void eachSecondFailedDialDoublesTheWaitUpToInitLimit() {
+    void eachThirdFailedDialDoublesTheWaitUpToInitLimit() {
         List<Long> waits = new ArrayList<>();
-        while (waits.size() < 13) {
+        while (waits.size() < 19) {
             elect(3);
             waits.add(millisUntilItLooks());
         }
         assertThat(waits)
-                .startsWith(1_000L, 1_000L, 2_000L, 2_000L)
+                .startsWith(1_000L, 1_000L, 1_000L, 2_000L)
                 .endsWith(32_000L, (long) LIMIT);
     }
 
@@ -261,7 +261,7 @@ final class StartOfEpochTest {
 
     @Test
     void withoutAConnectedQuorumItWithdrawsAfterThreeTimeoutsAndThenLater() {
-        for (long millis : List.of(3L * TIMEOUT, 3L * TIMEOUT, 6L * TIMEOUT)) {
+        for (long millis : List.of(3L * TIMEOUT, 3L * TIMEOUT, 3L * TIMEOUT, 6L * TIMEOUT)) {
             win();
             assertThat(millisUntilItLooks()).isEqualTo(millis);
             assertThat(server.lastVote.zxid()).isNegative();

@@ -12,7 +12,7 @@ final class WithdrawalTest {
     private final Candidacy candidacy = new Candidacy();
 
     private long afterFailureOf(long leader, long zxid) {
-        return candidacy.zxid(SID, LAST, EPOCH, new Election.Vote(leader, zxid, EPOCH, 1));
+        return candidacy.zxid(SID, LAST, EPOCH, new Election.Vote(leader, zxid, EPOCH, 1), false);
     }
 
     private long withdraw() {
@@ -36,5 +36,14 @@ final class WithdrawalTest {
     void returnsWhenALeaderWithAShorterHistoryFails() {
         withdraw();
         assertThat(afterFailureOf(5, LAST - 1)).isEqualTo(LAST);
+    }
+
+    /** Another server with the long history may not have had its turn yet. */
+    @Test
+    void staysWithdrawnIfItHasOnlyFoundTheLeaderThatFailed() {
+        candidacy.withdraw();
+        Election.Vote shorter = new Election.Vote(1, LAST - 1, EPOCH, 1);
+
+        assertThat(candidacy.zxid(SID, LAST, EPOCH, shorter, true)).isNegative();
     }
 }

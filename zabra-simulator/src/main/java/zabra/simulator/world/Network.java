@@ -255,7 +255,7 @@ public final class Network {
         open.add(far);
         trace.line(name, "connects");
         there.owner.after(0, () -> far.receiveWith(there.listener.accept(far)));
-        from.after(delay(), () -> near.receiveWith(connected.apply(near)));
+        from.after(delay() + queueMicros(near), () -> near.receiveWith(connected.apply(near)));
     }
 
     void forget(Socket socket) {
