@@ -54,9 +54,7 @@ class PlantedMemberBugsTest {
                                 vote.version(),
                                 "server.1=a:1:2:participant;a:3\nversion=0",
                                 null,
-                                vote.query(),
-                                vote.keeper(),
-                                vote.fastFailover());
+                                vote.marks());
                     }
                 };
         found(silent)

@@ -1,5 +1,6 @@
 package zabra.consensus.zab;
 
+import java.util.Set;
 import zabra.consensus.election.Election;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -76,7 +77,7 @@ final class JoinDeadline {
         if (dials || leaderLooks) {
             return dials ? waits.dialMillis() : waits.stepMillis();
         }
-        if (!member.voting().isQuorumWithout(leader)) {
+        if (!member.voting().isQuorumWithout(Set.of(leader))) {
             return waits.longMillis();
         }
         // Another leader would begin the transfer again, so the wait is as long as the transfer

@@ -563,20 +563,16 @@ final class JoiningLeader implements Phase {
     @Override
     public void time() {
         if (member.isOver(deadline.endsAt(stage, prospective))) {
-            giveUp();
+            if (!prospective) {
+                deadline.passed(stage);
+            }
+            fail(" was silent for too long, in state " + stage);
         } else if (stage == LearningStage.DIALING && dialing.nextAt() <= member.now()) {
             dialing.dial();
         } else if (nextSignOfLife() <= member.now()) {
             deadline.sentSignOfLife();
             link.send(new PingReply(0, List.of()));
         }
-    }
-
-    private void giveUp() {
-        if (!prospective) {
-            deadline.passed(stage);
-        }
-        fail(" was silent for too long, in state " + stage);
     }
 
     private long nextSignOfLife() {

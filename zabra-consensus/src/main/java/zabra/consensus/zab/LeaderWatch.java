@@ -153,15 +153,12 @@ final class LeaderWatch {
             }
             return;
         }
-        if (from == leader && isWinningVote(vote)) {
-            return;
-        }
         boolean lost =
                 vote.query()
                         || vote.state() == PeerState.LOOKING
                         || vote.leader() != leader
                         || vote.peerEpoch() > epoch;
-        if (lost) {
+        if (lost && !(from == leader && isWinningVote(vote))) {
             reports.add(from, vote);
         }
     }

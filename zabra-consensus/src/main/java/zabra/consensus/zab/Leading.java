@@ -4,6 +4,7 @@ import static zabra.consensus.zab.Learners.NEVER;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -14,7 +15,6 @@ import zabra.consensus.zab.handover.StepDown;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
-import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
@@ -470,15 +470,11 @@ final class Leading implements Phase, Leader {
 
     @Override
     public void voted(long from, Notification notification) {
-        if (!member.roster().isVoter(from)) {
-            return;
+        if (member.roster().isVoter(from)) {
+            waiting.voted(from, notification);
         }
-        waiting.voted(from, notification);
-        if (stage != LeadingStage.ESTABLISHED
-                && notification.state() == PeerState.LEADING
-                && notification.peerEpoch() > history.currentEpoch()
-                && !member.voting().ignores(from, notification)) {
-            member.look("server " + from + " leads a later epoch");
+        if (stage != LeadingStage.ESTABLISHED && waiting.isOutvoted()) {
+            member.look("the other voters have chosen another leader");
         }
     }
 
@@ -510,7 +506,8 @@ final class Leading implements Phase, Leader {
         }
         // If the disk of this server hangs, the voters whose disks work leave by themselves.
         boolean storing = stage == LeadingStage.PROMISING || (synchronizing && !started);
-        boolean electionHelps = waiting.isAnyLooking() || member.voting().isQuorumWithout(sid);
+        boolean electionHelps =
+                waiting.isAnyLooking() || member.voting().isQuorumWithout(Set.of(sid));
         return waits.areShort() && electionHelps && !storing
                 ? waits.electedStepMillis()
                 : waits.longMillis();
@@ -532,9 +529,11 @@ final class Leading implements Phase, Leader {
     /** Whether a quorum may be alive, so that the fault is probably that of this server. */
     private boolean seemsUnreachable() {
         if (!learners.hasQuorum(LearnerState.Stage.INTRODUCED)) {
-            return member.voting().isQuorumWithout(-1);
+            return member.voting().isQuorumWithout(Set.of());
         }
-        return waiting.isAnyLooking() ? waiting.areQuorum() : member.voting().isQuorumWithout(sid);
+        return waiting.isAnyLooking()
+                ? waiting.areQuorum()
+                : member.voting().isQuorumWithout(Set.of(sid));
     }
 
     /** Whether no quorum works with this leader, and an election would find one. */

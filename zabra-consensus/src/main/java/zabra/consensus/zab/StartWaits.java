@@ -69,7 +69,7 @@ final class StartWaits {
 
     /** The server that this one has elected last has made no progress. */
     void failed() {
-        failures.put(elected(), Math.min(failedAttempts() + 1, Short.SIZE));
+        failures.put(elected(), Math.min(failedAttempts() + 1, Integer.SIZE));
     }
 
     /**
@@ -101,9 +101,7 @@ final class StartWaits {
         return doubled(Math.max(Math.max(hangingMillis, member.ticks(3) / 2), firstDialMillis()));
     }
 
-    /**
-     * The same for the elected server. It waits longer, so that it first hears its voters leave.
-     */
+    /** The same for the elected server, which first wants to hear its voters leave. */
     long electedStepMillis() {
         return Math.min(stepMillis() + member.failover().configuredMillis(), limitMillis());
     }
@@ -118,9 +116,7 @@ final class StartWaits {
         return member.ticks(timing.initLimit());
     }
 
-    /**
-     * Doubles with each third failure. In a partition, many attempts fail however long they wait.
-     */
+    /** Grows slowly, because in a partition many attempts fail however long they wait. */
     private long doubled(long firstMillis) {
         return Math.min(firstMillis << (failedAttempts() / 3), limitMillis());
     }

@@ -78,10 +78,10 @@ final class Voting {
         return history.abstention();
     }
 
-    /** Whether the voters that may be alive are a quorum without that one; -1 for none. */
-    boolean isQuorumWithout(long voter) {
+    /** Whether the voters that may be alive are a quorum without these. */
+    boolean isQuorumWithout(Set<Long> voters) {
         Set<Long> others = new TreeSet<>(member.roster().quorums().voters());
-        others.removeIf(each -> each == voter || election.isAbsent(each));
+        others.removeIf(each -> voters.contains(each) || election.isAbsent(each));
         return member.roster().quorums().containsQuorum(others);
     }
 

@@ -25,28 +25,38 @@ final class WaitingVoters {
     /** The running time since which each voter looks for a leader. */
     private final Map<Long, Long> looking = new TreeMap<>();
 
+    /** The voters that have chosen another server, in this election or for a later epoch. */
+    private final Set<Long> elsewhere = new TreeSet<>();
+
     WaitingVoters(PhaseContext member, Learners learners) {
         this.member = member;
         this.learners = learners;
     }
 
     void voted(long voter, Notification vote) {
-        if (vote.state() == PeerState.LOOKING
-                && vote.zxid() != Election.NO_DATABASE
-                && !hasElectedThisServer(vote)
-                && !member.voting().ignores(voter, vote)) {
+        Election.Vote own = member.voting().election().vote();
+        boolean looks = vote.state() == PeerState.LOOKING;
+        boolean sameRound = vote.electionEpoch() == own.round();
+        boolean forThis = vote.leader() == own.leader();
+        boolean late = forThis && sameRound && vote.peerEpoch() == own.peerEpoch();
+        boolean counts =
+                vote.zxid() != Election.NO_DATABASE && !member.voting().ignores(voter, vote);
+        if (looks && counts && !late) {
             looking.putIfAbsent(voter, member.pace().running());
         } else {
             looking.remove(voter);
         }
+        elsewhere.remove(voter);
+        if (!forThis && (sameRound || (!looks && vote.peerEpoch() > own.peerEpoch()))) {
+            elsewhere.add(voter);
+        }
     }
 
-    /** Whether it is a late vote of the election that this server has won. */
-    private boolean hasElectedThisServer(Notification vote) {
-        Election.Vote own = member.voting().election().vote();
-        return vote.leader() == own.leader()
-                && vote.electionEpoch() == own.round()
-                && vote.peerEpoch() == own.peerEpoch();
+    /** Whether so many voters have chosen another server that the rest is no quorum. */
+    boolean isOutvoted() {
+        return !elsewhere.isEmpty()
+                && !learners.hasQuorum(LearnerState.Stage.INTRODUCED)
+                && !member.voting().isQuorumWithout(elsewhere);
     }
 
     void joined(long voter) {

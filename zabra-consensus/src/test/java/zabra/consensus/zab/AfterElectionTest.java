@@ -24,11 +24,23 @@ final class AfterElectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, LOOKING", "1, LEADING"})
-    void itGivesUpAtOnceIfAnotherServerLeadsALaterEpoch(long epoch, Role then) {
+    @CsvSource({"1, 1, LOOKING", "0, 2, LOOKING", "0, 1, LEADING"})
+    void itGivesUpIfTheOthersFollowAnotherLeaderOfThisRoundOrALaterEpoch(
+            long round, long epoch, Role then) {
         server.lead(z(1, 2), 1);
-        vote(2, PeerState.LEADING, 2, 1, epoch);
-        assertThat(server.zab.role()).isEqualTo(then);
+        server.asked();
+        vote(1, PeerState.FOLLOWING, 2, round, epoch);
+        vote(2, PeerState.LEADING, 2, round, epoch);
+        assertThat(server.asked().contains("role LOOKING")).isEqualTo(then == Role.LOOKING);
+    }
+
+    @Test
+    void itGivesUpIfOneVotesForAnotherAndTheOtherIsUnreachable() {
+        server.lead(z(1, 2), 1);
+        server.zab.onReachable(1, false);
+        vote(2, PeerState.LOOKING, 2, 1, 1);
+        assertThat(server.zab.lookingBecause())
+                .isEqualTo("the other voters have chosen another leader");
     }
 
     @Test

@@ -1,6 +1,10 @@
 package zabra.protocol.quorum;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
@@ -34,10 +38,7 @@ import zabra.protocol.MarshallingException;
  * @param config the text of the sender's committed config; null below version 2
  * @param proposed the text of a later config that the sender has logged, and that is not committed
  *     as far as it knows; null without one
- * @param query whether the sender asks for an answer, because its leader or its followers are
- *     silent
- * @param keeper whether the sender accepts ClickHouse Keeper's requests
- * @param fastFailover whether the sender has the fast failover. Releases before 0.7.0 never say so
+ * @param marks what a Zabra server adds
  */
 public record Notification(
         PeerState state,
@@ -48,9 +49,7 @@ public record Notification(
         int version,
         String config,
         String proposed,
-        boolean query,
-        boolean keeper,
-        boolean fastFailover)
+        Set<Mark> marks)
         implements ElectionMessage {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
@@ -60,9 +59,28 @@ public record Notification(
 
     private static final int LENGTH_28 = 28;
     private static final int LENGTH_40 = 40;
-    private static final long QUERY_MARK = 0x5a41_4252_4151_5259L;
-    private static final long KEEPER_MARK = 0x5a41_4252_414b_5052L;
-    private static final long FAST_FAILOVER_MARK = 0x5a41_4252_4146_5354L;
+
+    /** What a Zabra server may add to a notification, in the order on the wire. */
+    public enum Mark {
+        /** The sender asks for an answer, because its leader or its followers are silent. */
+        QUERY(0x5a41_4252_4151_5259L),
+        /** The sender accepts ClickHouse Keeper's requests. */
+        KEEPER(0x5a41_4252_414b_5052L),
+        /** The sender has the fast failover. Releases before 0.7.0 never say so. */
+        FAST_FAILOVER(0x5a41_4252_4146_5354L);
+
+        private final long bytes;
+
+        Mark(long bytes) {
+            this.bytes = bytes;
+        }
+    }
+
+    public Notification {
+        Set<Mark> copy = EnumSet.noneOf(Mark.class);
+        copy.addAll(marks);
+        marks = Collections.unmodifiableSet(copy);
+    }
 
     /** A notification without a proposed config. */
     public Notification(
@@ -73,18 +91,7 @@ public record Notification(
             long peerEpoch,
             int version,
             String config) {
-        this(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                null,
-                false,
-                false,
-                false);
+        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, Set.of());
     }
 
     /** A notification of today's version, without a proposed config. */
@@ -101,65 +108,38 @@ public record Notification(
     /** The same with a proposed config, or without one if it is null. */
     public Notification withProposed(String text) {
         return new Notification(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                text,
-                query,
-                keeper,
-                fastFailover);
+                state, leader, zxid, electionEpoch, peerEpoch, version, config, text, marks);
     }
 
-    /** The same as a query. */
     public Notification asQuery() {
-        return new Notification(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                proposed,
-                true,
-                keeper,
-                fastFailover);
+        return with(Mark.QUERY);
     }
 
-    /** The same from a server that accepts ClickHouse Keeper's requests. */
     public Notification withKeeper() {
-        return new Notification(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                proposed,
-                query,
-                true,
-                fastFailover);
+        return with(Mark.KEEPER);
     }
 
-    /** The same from a server whose configuration allows the fast failover. */
     public Notification withFastFailover() {
+        return with(Mark.FAST_FAILOVER);
+    }
+
+    private Notification with(Mark mark) {
+        Set<Mark> more = EnumSet.of(mark);
+        more.addAll(marks);
         return new Notification(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                proposed,
-                query,
-                keeper,
-                true);
+                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, more);
+    }
+
+    public boolean query() {
+        return marks.contains(Mark.QUERY);
+    }
+
+    public boolean keeper() {
+        return marks.contains(Mark.KEEPER);
+    }
+
+    public boolean fastFailover() {
+        return marks.contains(Mark.FAST_FAILOVER);
     }
 
     /** Whether the sender looks for a leader, and has not had one since its process began. */
@@ -184,17 +164,13 @@ public record Notification(
                 .writeLong(peerEpoch)
                 .writeInt(version)
                 .writeBuffer(config.getBytes(StandardCharsets.UTF_8));
-        if (proposed != null || query || keeper || fastFailover) {
+        if (proposed != null || !marks.isEmpty()) {
             out.writeString(proposed);
         }
-        if (query) {
-            out.writeLong(QUERY_MARK);
-        }
-        if (keeper) {
-            out.writeLong(KEEPER_MARK);
-        }
-        if (fastFailover) {
-            out.writeLong(FAST_FAILOVER_MARK);
+        for (Mark each : Mark.values()) {
+            if (marks.contains(each)) {
+                out.writeLong(each.bytes);
+            }
         }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
@@ -230,27 +206,13 @@ public record Notification(
         int version = length == LENGTH_40 ? 0 : in.readInt();
         String config = version > 1 ? readConfig(in) : null;
         String proposed = version > 1 ? readProposed(in) : null;
-        boolean query = false;
-        boolean keeper = false;
-        boolean fastFailover = false;
+        Set<Mark> marks = EnumSet.noneOf(Mark.class);
         while (version > 1 && in.remaining() >= Long.BYTES) {
-            long mark = in.readLong();
-            query |= mark == QUERY_MARK;
-            keeper |= mark == KEEPER_MARK;
-            fastFailover |= mark == FAST_FAILOVER_MARK;
+            long bytes = in.readLong();
+            Arrays.stream(Mark.values()).filter(each -> each.bytes == bytes).forEach(marks::add);
         }
         return new Notification(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                proposed,
-                query,
-                keeper,
-                fastFailover);
+                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, marks);
     }
 
     private static String readConfig(JuteReader in) {

@@ -30,19 +30,29 @@ public enum Figure {
             "most elections in one incident",
             most(each -> OptionalLong.of(each.elections()))),
     RECURRING_BYSTANDERS(Group.RECURRING, "disconnected bystanders", sum(Score::bystanders)),
-    RECURRING_JOIN_MILLIS(Group.RECURRING, "slowest join of a returning voter", most(Score::join)),
+    RECURRING_JOIN_MILLIS(
+            Group.RECURRING,
+            "slowest join of a returning voter",
+            most(each -> each.waits().join())),
     RECURRING_NEW_SERVER_MILLIS(
-            Group.RECURRING, "slowest join of a new server", most(Score::newServer)),
+            Group.RECURRING,
+            "slowest join of a new server",
+            most(each -> each.waits().newServer())),
     RECURRING_SESSION_MILLIS(
             Group.RECURRING,
             "latest end of a dead session, short faults",
-            most(each -> each.hasShortFaults() ? each.deadSession() : OptionalLong.empty())),
+            most(each ->
+                    each.waits().hasShortFaults()
+                            ? each.waits().deadSession()
+                            : OptionalLong.empty())),
     RECURRING_SESSIONS_LEFT(
             Group.RECURRING,
             "dead sessions that stay, all faults",
-            count(each -> each.deadSession().orElse(0) == Score.NEVER)),
+            count(each -> each.waits().deadSession().orElse(0) == Score.NEVER)),
     RECURRING_NEXT_FAILOVER_MILLIS(
-            Group.RECURRING, "slowest failover afterwards", most(Score::nextFailover)),
+            Group.RECURRING,
+            "slowest failover afterwards",
+            most(each -> each.waits().nextFailover())),
 
     SLOW_INCIDENTS(Group.SLOW, "incidents", count(_ -> true)),
     SLOW_90_MILLIS(Group.SLOW, "outage, 90 %", outage(90)),

@@ -40,11 +40,12 @@ public final class Incident {
                 meter.outageMillis,
                 meter.elections,
                 meter.bystanders,
-                meter.join,
-                meter.newServer,
-                meter.deadSession,
-                meter.hasShortFaults,
-                meter.nextFailover,
+                new Score.Waits(
+                        meter.join,
+                        meter.newServer,
+                        meter.deadSession,
+                        meter.hasShortFaults,
+                        meter.nextFailover),
                 broken);
     }
 }

@@ -9,11 +9,6 @@ import java.util.OptionalLong;
  * @param story the ensemble and its faults
  * @param outageMillis the sum of the gaps between writes that are longer than usual
  * @param bystanders how often a client lost its connection to a server without a lasting fault
- * @param join until a returning voter served; empty if none returned
- * @param newServer the same for a new server, beside all voters
- * @param deadSession until the session of a dead client ended; empty if no client died
- * @param hasShortFaults whether each fault was shorter than half the timeout of that session
- * @param nextFailover how long the writes stopped when the leader froze after the incident
  * @param broken the rule of the simulator that the incident broke
  */
 public record Score(
@@ -24,14 +19,27 @@ public record Score(
         long outageMillis,
         long elections,
         long bystanders,
-        OptionalLong join,
-        OptionalLong newServer,
-        OptionalLong deadSession,
-        boolean hasShortFaults,
-        OptionalLong nextFailover,
+        Waits waits,
         Optional<String> broken) {
     /** The time of what did not happen during the incident. */
     public static final long NEVER = Long.MAX_VALUE;
+
+    /**
+     * How long things took under recurring faults. A time is empty if the incident has no such
+     * wait.
+     *
+     * @param join until a returning voter served
+     * @param newServer the same for a new server, beside all voters
+     * @param deadSession until the session of a dead client ended
+     * @param hasShortFaults whether each fault was shorter than half the timeout of that session
+     * @param nextFailover how long the writes stopped when the leader froze afterwards
+     */
+    public record Waits(
+            OptionalLong join,
+            OptionalLong newServer,
+            OptionalLong deadSession,
+            boolean hasShortFaults,
+            OptionalLong nextFailover) {}
 
     /** One line for a person. */
     public String text() {
@@ -43,10 +51,10 @@ public record Score(
                         seconds(outageMillis),
                         elections,
                         bystanders,
-                        part("join", join),
-                        part("new server", newServer),
-                        part("dead session", deadSession),
-                        part("next failover", nextFailover),
+                        part("join", waits.join),
+                        part("new server", waits.newServer),
+                        part("dead session", waits.deadSession),
+                        part("next failover", waits.nextFailover),
                         broken.map(rule -> ", BROKEN " + rule).orElse(""));
     }
 
