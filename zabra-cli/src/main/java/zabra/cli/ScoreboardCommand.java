@@ -22,10 +22,11 @@ import zabra.simulator.search.ParallelRuns;
 @Command(
         name = "scoreboard",
         description = {
-            "Compares the fast failover with ZooKeeper's timing in simulated incidents.",
+            "Compares the fast failover with ZooKeeper's timing.",
             "",
-            "Each seed is one incident with lasting, brief or recurring faults. It runs twice: with"
-                    + " the default failover.timeoutMs, and with 0. All times are simulated."
+            "Each seed is one simulated incident with lasting, brief or recurring faults. It runs"
+                    + " twice: with the default failover.timeoutMs, and with 0. All times are"
+                    + " simulated."
         },
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",

@@ -3,6 +3,7 @@ package zabra.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,6 +128,22 @@ final class MembershipScenariosTest {
         ensemble.start(first, second, added);
         assertWritable();
         assertThat(ensemble.leader()).isSameAs(added);
+    }
+
+    @Test
+    void heldClientsStayWhenTheNextLeaderCommitsAChangeThatTheirServerHasLogged() {
+        ScriptedClient held = ensemble.connect(first);
+        ensemble.complete(held.get("/", false));
+        List.of(first, second, added)
+                .forEach(each -> ensemble.delay(each, QuorumMessage.Ack.class));
+        client.reconfigure(voters(leader, first, second, added));
+        ensemble.run(50);
+        ensemble.delayNoOtherLinks();
+        Operation write = held.set("/");
+        leader.kill();
+
+        ensemble.complete(write);
+        assertThat(first.member().zab().memberships().current().voters()).hasSize(4);
     }
 
     @Test

@@ -25,6 +25,9 @@ final class MemberChanges {
     private final PeerEvents events;
     private Membership inForce;
 
+    /** The last change that was proposed; null for none. */
+    private Membership proposed;
+
     MemberChanges(Zab zab, Ensemble ensemble, ReplicaParts parts) {
         this.zab = zab;
         this.port = ensemble.port();
@@ -38,14 +41,14 @@ final class MemberChanges {
         parts.ports().journal().perform(new DurableStep.Belongs(now));
         if (now.current().version() != inForce.version()) {
             inForce = now.current();
-            // The tree gets the new members below. Held clients must not see them before their
-            // transaction.
-            if (parts.applier().committed() < inForce.version()) {
+            // Held clients may see the new members only through their committed transaction.
+            if (!inForce.equals(proposed) || parts.applier().committed() < inForce.version()) {
                 parts.serving().stopHolding("the members have changed");
             }
             parts.applier().applyAll();
             parts.applier().describeEnsemble(inForce);
         }
+        proposed = now.proposed().orElse(proposed);
     }
 
     boolean isMember(long sid) {
