@@ -24,9 +24,11 @@ import zabra.simulator.search.ParallelRuns;
         description = {
             "Compares the fast failover with ZooKeeper's timing.",
             "",
-            "Each seed is one simulated incident with lasting, brief or recurring faults. It runs"
-                    + " twice: with the default failover.timeoutMs, and with 0. All times are"
-                    + " simulated."
+            "Each seed is one simulated incident: with lasting, brief or recurring faults, or a"
+                    + " failover on slow links or disks. It runs twice: with the default"
+                    + " failover.timeoutMs, and with 0.",
+            "An outage is the time without writes. A bystander is a client of a server without a"
+                    + " lasting fault."
         },
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",

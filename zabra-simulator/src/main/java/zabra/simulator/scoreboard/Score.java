@@ -43,7 +43,7 @@ public record Score(
 
     /** One line for a person. */
     public String text() {
-        return "seed %d, %s, %s: outage %s, %d elections, %d bystanders%s%s%s%s%s"
+        return "seed %d, %s, %s: outage %s, elections %d, bystanders %d%s%s%s%s%s"
                 .formatted(
                         seed,
                         timing.title(),
