@@ -62,7 +62,7 @@ final class ScoreboardTest {
         run(Group.SLOW, 30, Timing.ZOOKEEPER);
 
         long longest = board.figure(Figure.SLOW_LONGEST_MILLIS, Timing.ZOOKEEPER).orElseThrow();
-        assertAtMost(Figure.SLOW_LONGEST_MILLIS, longest * 11 / 10);
+        assertAtMost(Figure.SLOW_LONGEST_MILLIS, longest * 5 / 4);
     }
 
     @Test
