@@ -223,6 +223,15 @@ final class CertificateChangeTest {
         certificates("--renew", "--valid=10m");
         try (ZabraClient client = site.connectWithTls()) {
             client.sync("/").await();
+            assertThat(capacity())
+                    .as("a program renews a short-lived certificate")
+                    .doesNotContain("CN=alice");
+        }
+        Duration age = Duration.ofDays(30);
+        new CertificateDirectory(home.resolve("certs"), Instant.now().minus(age))
+                .issue(Holder.client("alice"), age.plusMinutes(10), true);
+        try (ZabraClient client = site.connectWithTls()) {
+            client.sync("/").await();
             assertThat(awaitStatus("The certificate of a connected client ends in"))
                     .doesNotContain("alice");
             assertThat(capacity()).contains("CN=alice");

@@ -30,6 +30,8 @@ import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.network.timer.PeriodicTask;
+import zabra.tools.certificates.CertificateDirectory;
+import zabra.tools.certificates.Holder;
 import zabra.tools.connect.ClientSettings;
 
 /**
@@ -62,6 +64,10 @@ final class CertificatesPageTest extends ThreeServers {
                         + VALIDITY.toSeconds()
                         + "s",
                 1);
+        // The status warns only of a client whose certificate has a long life.
+        Duration age = Duration.ofDays(30);
+        new CertificateDirectory(place(1).resolve("certs"), Instant.now().minus(age))
+                .issue(Holder.client("kafka"), age.plus(VALIDITY), true);
         Instant end = Instant.now().plus(VALIDITY);
         startServersAndClients();
         List<Long> sessions = sessions();

@@ -13,7 +13,18 @@ final class CertificateCapacity {
                     Duration.ofDays(Certificates.WARNING_DAYS).toSeconds()
                             / (1 - Usage.WARNING_SHARE));
 
+    private static final Duration SHORT_LIFE = Duration.ofDays(7);
+
     private CertificateCapacity() {}
+
+    /** A program renews such a certificate, and a connection outlives many of them. */
+    static boolean isShortLived(X509Certificate certificate) {
+        return Duration.between(
+                                certificate.getNotBefore().toInstant(),
+                                certificate.getNotAfter().toInstant())
+                        .compareTo(SHORT_LIFE)
+                <= 0;
+    }
 
     static Usage measure(CapacityKind kind, String name, X509Certificate certificate, Instant now) {
         return measure(

@@ -47,15 +47,18 @@ public final class ClientCapacity implements ClientListener.Observer {
         ClientListener.credentials(connection)
                 .flatMap(Credentials::certificate)
                 .ifPresent(shown -> {
-                    X509Certificate certificate = shown.firstToEnd();
-                    Place place =
-                            new Place(
-                                    CertificateCapacity.warningTime(certificate),
-                                    numbers.incrementAndGet());
-                    places.put(connection, place);
-                    byWarning.put(place, new Certified(connection, certificate));
+                    if (!CertificateCapacity.isShortLived(shown.certificate())) {
+                        watch(connection, shown.firstToEnd());
+                    }
                     setRefused(connection, authorityProblem(shown));
                 });
+    }
+
+    private void watch(ClientConnection connection, X509Certificate certificate) {
+        Place place =
+                new Place(CertificateCapacity.warningTime(certificate), numbers.incrementAndGet());
+        places.put(connection, place);
+        byWarning.put(place, new Certified(connection, certificate));
     }
 
     @Override
