@@ -18,6 +18,7 @@ public final class ConfigException extends Exception {
     private final Kind kind;
     private final List<String> mistakes;
     private final String advice;
+    private final String place;
 
     public ConfigException(List<String> mistakes) {
         this(mistakes, "");
@@ -27,14 +28,29 @@ public final class ConfigException extends Exception {
      * @param advice how to start anyway; empty if that is impossible
      */
     public ConfigException(List<String> mistakes, String advice) {
-        this(Kind.SETTING, mistakes, advice);
+        this(Kind.SETTING, mistakes, advice, "");
     }
 
-    ConfigException(Kind kind, List<String> mistakes, String advice) {
+    /**
+     * @param place for {@link #place}; empty to take the first mistake without its value
+     */
+    ConfigException(Kind kind, List<String> mistakes, String advice, String place) {
         super(String.join("\n", with(mistakes, advice)));
         this.mistakes = List.copyOf(mistakes);
         this.advice = advice;
         this.kind = kind;
+        this.place =
+                place.isEmpty() && !mistakes.isEmpty()
+                        ? mistakes.getFirst().split("=", 2)[0]
+                        : place;
+    }
+
+    /**
+     * Names the first mistake for strangers, without a value or an unknown key: either may be a
+     * password.
+     */
+    public String place() {
+        return place;
     }
 
     public Kind kind() {

@@ -179,7 +179,10 @@ public final class ConfigReader {
                                 + ".bak if that has text");
             }
             throw new ConfigException(
-                    settings.problemKind(), settings.problems(), settings.advice());
+                    settings.problemKind(),
+                    settings.problems(),
+                    settings.advice(),
+                    settings.firstOrigin());
         }
     }
 
@@ -335,7 +338,10 @@ public final class ConfigReader {
             OtherSpellings.respell(given)
                     .ifPresentOrElse(
                             respelled -> put(respelled, settings, families),
-                            () -> settings.problem(unknown(given) + "; correct or remove it"));
+                            () -> {
+                                settings.noteUnknown(given);
+                                settings.problem(unknown(given) + "; correct or remove it");
+                            });
         }
     }
 

@@ -24,6 +24,7 @@ final class Settings {
     private final List<RawSetting> unknown = new ArrayList<>();
     private final Map<ConfigKey, RawSetting> inFile = new LinkedHashMap<>();
     private final Map<String, String> mistakes = new LinkedHashMap<>();
+
     private boolean refusedByStrictness;
     private ConfigException.Kind problemKind = ConfigException.Kind.SETTING;
 
@@ -54,6 +55,16 @@ final class Settings {
 
     void problem(String text) {
         problems.add(text);
+    }
+
+    /** The origin of the first problem, if that is a line with an unknown key; otherwise empty. */
+    String firstOrigin() {
+        String first = problems.stream().findFirst().orElse("");
+        return unknown.stream()
+                .map(RawSetting::origin)
+                .filter(origin -> first.startsWith(origin + ":"))
+                .findFirst()
+                .orElse("");
     }
 
     void problem(ConfigException.Kind kind, String text) {
