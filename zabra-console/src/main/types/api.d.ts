@@ -28,6 +28,7 @@ type Member = {
   counters?: MemberReport;
   mayStop: "yes" | "no" | "unknown";
   stopFindings: string[];
+  excused?: number[];
 };
 type Severity = "ok" | "unknown" | "warning" | "critical";
 type Finding = { severity: Severity; id: string; about: string; text: string; remedy: string; accepted: boolean };

@@ -8,8 +8,8 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.ZabOptions;
-import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.ensemble.Reach;
 import zabra.protocol.Zxid;
 import zabra.tree.prepare.PrepareOptions;
 
@@ -61,10 +61,10 @@ final class MemberChangesTest {
     @Test
     void aProbeChangesNothingAndNamesANewVoterThatCannotBeReached() {
         change(leader, FOURTH, null, MembershipRequest.PROBE_VERSION);
-        leader.probeProblem = EnsemblePort.PROBING;
+        leader.reach = Reach.PENDING;
         change(leader, FOURTH, null, MembershipRequest.PROBE_VERSION);
         change(leader, "server.4", null, MembershipRequest.PROBE_VERSION);
-        leader.probeProblem = "host4: refused";
+        leader.reach = Reach.failed("host4: refused");
         change(leader, FOURTH, null, MembershipRequest.PROBE_VERSION);
         assertThat(inTree(leader).voters()).hasSize(3);
         assertThat(leader.harness.warnings)

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -19,6 +18,7 @@ import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.PeerLink;
+import zabra.peer.ensemble.Reach;
 import zabra.peer.exchange.Extensions;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
@@ -214,7 +214,7 @@ final class Members {
         boolean sendsState;
 
         /** Why it cannot connect to a server that is to become a voter; null if it can. */
-        String probeProblem;
+        Reach reach = Reach.CONNECTED;
 
         /** Runs what this server does; a test may measure it. */
         Consumer<Runnable> runner = Runnable::run;
@@ -285,8 +285,8 @@ final class Members {
         }
 
         @Override
-        public Optional<String> probe(Member server) {
-            return Optional.ofNullable(probeProblem);
+        public Reach probe(Member server) {
+            return reach;
         }
 
         @Override

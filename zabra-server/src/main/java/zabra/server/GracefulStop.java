@@ -10,11 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
-import zabra.server.administration.control.Caller;
-import zabra.server.administration.control.Dispatcher;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.Fatal;
+import zabra.server.selfcheck.verdict.MemberProbes;
 import zabra.server.serving.ports.HttpPorts;
 import zabra.server.serving.scaling.VoterScaling;
 
@@ -59,7 +58,7 @@ final class GracefulStop {
     }
 
     /** Serves until the other voters can continue without this one. */
-    void awaitOtherVoters(Optional<VoterScaling> scaling, HttpPorts pages, Dispatcher dispatcher) {
+    void awaitOtherVoters(Optional<VoterScaling> scaling, HttpPorts pages, MemberProbes members) {
         EnsembleConfig ensemble = config.ensemble().orElse(null);
         if (ensemble == null || ensemble.observer() || fatal.isEnding()) {
             return;
@@ -68,7 +67,7 @@ final class GracefulStop {
         scaling.ifPresent(
                 voters -> voters.awaitRemoval(pauses(Math.max(REMOVAL_SECONDS, seconds))));
         if (seconds > 0) {
-            pages.awaitOtherVoters(ensemble, dispatcher.membersFor(Caller.MEMBER), pauses(seconds));
+            pages.awaitOtherVoters(ensemble, members::ask, pauses(seconds));
         }
     }
 

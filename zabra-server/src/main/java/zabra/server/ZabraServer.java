@@ -58,6 +58,8 @@ import zabra.server.selfcheck.forecast.Forecast;
 import zabra.server.selfcheck.forecast.NextStart;
 import zabra.server.selfcheck.metrics.ChartSamples;
 import zabra.server.selfcheck.metrics.LiveServerStatus;
+import zabra.server.selfcheck.verdict.MemberProbes;
+import zabra.server.selfcheck.verdict.OpenFindings;
 import zabra.server.serving.ensemble.ClientRebalancer;
 import zabra.server.serving.ensemble.ConfigFileUpdater;
 import zabra.server.serving.ensemble.EnsembleMember;
@@ -70,6 +72,7 @@ import zabra.server.serving.scaling.ScalingAdapter;
 import zabra.server.serving.scaling.VoterScaling;
 import zabra.server.serving.start.PresentSettings;
 import zabra.server.serving.start.StartInputs;
+import zabra.server.serving.start.StartTrial;
 import zabra.server.telemetry.events.ServerEvents;
 import zabra.server.views.admin.AdminAccess;
 import zabra.server.views.admin.AdminPages;
@@ -117,6 +120,8 @@ public final class ZabraServer implements AutoCloseable {
     private final ConnectedClients connected;
     private final Forecast forecast;
     private final OwnFacts facts;
+    private final MemberProbes probes;
+    private final OpenFindings findings;
     private final ChartSamples samples;
     private final AdminPages admin;
     private final MemberRequests members;
@@ -188,13 +193,25 @@ public final class ZabraServer implements AutoCloseable {
         capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
         connected = newConnectedClients();
         forecast = newForecast(certificates);
-        facts = new OwnFacts(settings, status, peer, events, disks, forecast, certificates, clock);
-        status.connect(loops, listener, ports, capacity, facts::hiddenFaults);
+        facts =
+                new OwnFacts(
+                        settings,
+                        status,
+                        peer,
+                        events,
+                        disks,
+                        forecast,
+                        certificates,
+                        listener,
+                        clock);
+        probes = newProbes();
+        findings = new OpenFindings(facts::withoutNewEvidence, probes::judge);
+        status.connect(loops, listener, ports, capacity, facts::hiddenFaults, findings::get);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
         samples = new ChartSamples(status, peer.replica().stats().writes(), clock);
         access = newAccess();
-        console = newConsole(browser, certificates);
+        console = newConsole(browser);
         settings.applyWith(liveParts(x509)::apply);
     }
 
@@ -252,19 +269,20 @@ public final class ZabraServer implements AutoCloseable {
         }
     }
 
-    /** Locks the directories, reads the inputs, and marks new directories as this server's. */
+    /** Runs the steps of a start, and marks new directories as this server's. */
     private StartInputs claimDirectories() throws IOException {
-        DataVolumes.makeRoom(configured, environment.disks());
-        DirectoryLocks locks = DirectoryLocks.take(configured.dirs(), LOG::warn);
-        parts.push(() -> unlock(locks));
-        StartInputs inputs =
-                StartInputs.read(configured, environment.disks(), LOG::info, LOG::warn);
+        StartTrial steps =
+                StartTrial.ofStart(configured, environment.disks(), certificates, this::lock, LOG);
+        StartInputs inputs = new StartInputs(steps.require(), steps.logins().orElseThrow());
         DirectoryIdentity.check(configured.dirs(), configured.identity());
-        if (inputs.config().ensemble().isPresent()) {
-            pages.checkVoters(inputs.config().ensemble().get());
-        }
         inputs.logins().clients().ifPresent(_ -> events.audit().loggedIn());
         return inputs;
+    }
+
+    private void lock(ServerConfig next) throws IOException {
+        DataVolumes.makeRoom(next, environment.disks());
+        DirectoryLocks locks = DirectoryLocks.take(next.dirs(), LOG::warn);
+        parts.push(() -> unlock(locks));
     }
 
     private void unlock(DirectoryLocks locks) {
@@ -391,6 +409,16 @@ public final class ZabraServer implements AutoCloseable {
                 peer, status, disks, next, config.sessions().tickMillis(), environment.clock());
     }
 
+    private MemberProbes newProbes() {
+        return new MemberProbes(
+                settings,
+                status,
+                members.ownId(),
+                dispatcher.membersFor(Caller.MEMBER),
+                certificates,
+                environment.clock());
+    }
+
     private Dispatcher newDispatcher(TreeBrowser browser) {
         Rights rights =
                 new Rights(settings, peer.connections()::isAdministrator, browser::showsMembers);
@@ -414,7 +442,7 @@ public final class ZabraServer implements AutoCloseable {
                 environment.clock());
     }
 
-    private Optional<Console> newConsole(TreeBrowser browser, Certificates certificates) {
+    private Optional<Console> newConsole(TreeBrowser browser) {
         if (!config.http().console().port().isListening()) {
             return Optional.empty();
         }
@@ -427,7 +455,7 @@ public final class ZabraServer implements AutoCloseable {
                         browser,
                         members,
                         dispatcher,
-                        certificates,
+                        probes,
                         environment.clock()));
     }
 
@@ -485,7 +513,8 @@ public final class ZabraServer implements AutoCloseable {
                                         peer,
                                         status,
                                         events.membership(),
-                                        member.ensemble().port()));
+                                        member.ensemble().port(),
+                                        probes::judge));
         scaling.ifPresent(VoterScaling::start);
         scaling.ifPresent(parts::push);
         pages.running(loops, peer.replica(), disks.journal(), status);
@@ -499,7 +528,7 @@ public final class ZabraServer implements AutoCloseable {
             pages.startConsole(config, console.get().pages());
         }
         pages.startAdmin(admin);
-        parts.push(() -> stop.awaitOtherVoters(scaling, pages, dispatcher));
+        parts.push(() -> stop.awaitOtherVoters(scaling, pages, probes));
         parts.push(events.audit()::stopping);
     }
 
@@ -514,6 +543,10 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(access);
         new TenantLimitLog(peer.limits(), events.timeline()).start();
         bindOperations();
+        if (pages.metricsPort() > 0) {
+            findings.start();
+        }
+        parts.push(findings);
     }
 
     private void bindOperations() {

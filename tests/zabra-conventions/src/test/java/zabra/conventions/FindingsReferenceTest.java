@@ -3,14 +3,12 @@ package zabra.conventions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
-import zabra.admin.findings.StopRule;
 
 final class FindingsReferenceTest {
     private final ReferencePage page = new ReferencePage("findings.md");
@@ -19,14 +17,6 @@ final class FindingsReferenceTest {
     void theManualListsEveryFinding() throws IOException {
         page.expectSection("status", table(kind -> kind.scope() == FindingKind.Scope.STATUS));
         page.expectSection("check", table(kind -> kind.scope() != FindingKind.Scope.STATUS));
-        page.expectSection(
-                "rules",
-                Stream.of(StopRule.values())
-                        .filter(rule -> rule != StopRule.NONE)
-                        .map(rule -> ReferencePage.row(word(rule), rule.meaning()))
-                        .collect(
-                                Collectors.joining(
-                                        "", ReferencePage.table("a stop", "means"), "")));
     }
 
     @Test
@@ -37,7 +27,7 @@ final class FindingsReferenceTest {
     }
 
     private static String table(Predicate<FindingKind> listed) {
-        return ReferencePage.table("id", "severity", "a stop", "means", "what to do")
+        return ReferencePage.table("id", "severity", "means", "for a stop", "what to do")
                 + Stream.of(FindingKind.values())
                         .filter(listed)
                         .map(FindingsReferenceTest::row)
@@ -48,14 +38,10 @@ final class FindingsReferenceTest {
         return ReferencePage.row(
                 "`" + kind.id() + "`",
                 kind.scope() == FindingKind.Scope.STATUS
-                        ? kind.severity().word()
-                        : kind.severity().wordOfCheck(),
-                kind.stop() == StopRule.NONE ? "" : word(kind.stop()),
+                        ? kind.severity().label()
+                        : kind.severity().labelOfCheck(),
                 kind.meaning(),
+                kind.stop().meaning(),
                 ReferencePage.prose(kind.advice()).replaceAll("\\)(#[a-z-]+)", "$1)"));
-    }
-
-    private static String word(StopRule rule) {
-        return rule.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,6 +1,7 @@
 package zabra.admin.findings;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +45,20 @@ public record Finding(
             return wordOfCheck;
         }
 
+        /** As the terminal shows it in the status. */
+        public String label() {
+            return this == BLOCKER ? word.toUpperCase(Locale.ROOT) : word;
+        }
+
+        /** As the terminal shows it in the check. */
+        public String labelOfCheck() {
+            return switch (this) {
+                case OK, WARNING -> word;
+                case UNKNOWN -> "UNKNOWN";
+                case BLOCKER -> "BLOCKING";
+            };
+        }
+
         /** That of the status. Nagios plugins have these codes, so most monitors know them. */
         public int exitCode() {
             return exitCode;
@@ -75,6 +90,11 @@ public record Finding(
         return FindingKind.of(id)
                 .map(FindingKind::stop)
                 .orElse(severity == Severity.BLOCKER ? StopRule.UNKNOWN : StopRule.NONE);
+    }
+
+    /** The text and the advice. */
+    public String sentences() {
+        return (text + " " + remedy).strip();
     }
 
     public Finding about(String subject) {

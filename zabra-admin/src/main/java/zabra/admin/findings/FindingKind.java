@@ -113,8 +113,8 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.WAIT,
-            "a member lacks more than 10,000 of the leader's transactions. For `zabra check`: it"
-                    + " has not caught up within three seconds",
+            "a member lacks more than 10,000 of the leader's transactions, or a command has waited"
+                    + " three seconds for it to catch up",
             "Wait until it has caught up. If it does not, look at its disk and its network."),
     SERVER_DISK_SLOW(
             "server-disk-slow",
@@ -186,6 +186,15 @@ public enum FindingKind {
             "a server's files have settings, members or logins that wait for a [reload](reload.md)"
                     + " or a restart",
             "To apply the change, run zabra reload zoo.cfg. If nobody meant it, take it back."),
+    CAPACITY_CONNECTIONS(
+            "capacity-connections",
+            Scope.STATUS,
+            Severity.WARNING,
+            StopRule.OVERLOADS,
+            "the other servers could not take the connections of the named server, for one address"
+                    + " or in all",
+            "Raise that limit on all servers, or let the clients open fewer connections. zabra who"
+                    + " lists the clients."),
     CAPACITY_ZNODE_SIZE(
             "capacity-znode-size",
             Scope.STATUS,
@@ -460,8 +469,9 @@ public enum FindingKind {
             "server-details-unknown",
             Scope.STATUS,
             Severity.UNKNOWN,
-            StopRule.NONE,
-            "a member runs ZooKeeper, or has not shown its findings",
+            StopRule.UNKNOWN,
+            "a member has not shown its findings. If it runs ZooKeeper or a release before 0.5.0, a"
+                    + " stop [does not wait for them](status.md#may-a-server-stop)",
             "Run zabra status zoo.cfg as the server's user, or ask as an administrator:"
                     + " docs/rights.md. If the servers require a login, also log"
                     + " in."),
@@ -469,7 +479,7 @@ public enum FindingKind {
             "restart-unknown",
             Scope.STATUS,
             Severity.UNKNOWN,
-            StopRule.NONE,
+            StopRule.DOUBTS,
             "a server cannot judge its next start",
             "Ask again. If this lasts, look at its disks and at DNS."),
     BACKUP_STORE_UNKNOWN(

@@ -2,17 +2,19 @@ package zabra.admin.findings;
 
 /** What a finding means for somebody who wants to stop a server. */
 public enum StopRule {
-    NONE("no effect"),
-    OUTAGE(
-            "the named servers may stop, because no better moment comes. Their clients wait"
-                    + " meanwhile"),
-    DISCOUNTS("the others cannot rely on this server. The server itself may stop"),
-    UNKNOWN("it is unknown whether a server may stop"),
-    ENDANGERS("the named servers must not stop"),
-    WAIT("no server that serves may stop"),
-    FORBIDS("the same, and this server must not stop even if it serves nobody"),
-    DISQUALIFIES("both `forbids` and `discounts`"),
-    BLOCKS("the check fails, also with `--accept`");
+    NONE(""),
+    OUTAGE("The named servers may stop, with an outage."),
+    DISCOUNTS("This server may stop. The others cannot rely on it."),
+    UNKNOWN("The answer is unknown."),
+    DOUBTS("The answer is unknown for this server."),
+    ENDANGERS("The named servers must not stop, because the quorum needs them."),
+    OVERLOADS("The named servers must not stop, because their clients need them."),
+    WAIT("No server that serves may stop."),
+    FORBIDS("Neither this server nor any server that serves may stop."),
+    DISQUALIFIES(
+            "Neither this server nor any server that serves may stop. The others cannot rely on"
+                    + " this server."),
+    BLOCKS("The check fails, also with `--accept`.");
 
     private final String meaning;
 

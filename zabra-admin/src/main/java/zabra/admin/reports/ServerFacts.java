@@ -1,8 +1,13 @@
 package zabra.admin.reports;
 
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.consensus.quorum.InvalidMembershipException;
@@ -49,6 +54,7 @@ public record ServerFacts(
      * @param followers the servers that a leader has just heard; empty before release 0.6.0
      * @param logWaitMillis how long the log has been waiting for its disk
      * @param ownLine the value of its own server line; empty for a standalone server
+     * @param connections empty before release 0.7.0
      */
     public record Evidence(
             Optional<Backup> backup,
@@ -56,7 +62,8 @@ public record ServerFacts(
             List<Link> links,
             Optional<List<Long>> followers,
             Optional<Long> logWaitMillis,
-            String ownLine) {
+            String ownLine,
+            Optional<Connections> connections) {
         public static final Evidence NONE =
                 new Evidence(
                         Optional.empty(),
@@ -64,7 +71,40 @@ public record ServerFacts(
                         List.of(),
                         Optional.empty(),
                         Optional.empty(),
-                        "");
+                        "",
+                        Optional.empty());
+    }
+
+    /**
+     * The open connections of clients, and their limits.
+     *
+     * @param max by {@code maxCnxns}, or by the limit of open files
+     * @param addressMax by {@code maxClientCnxns}; {@link Integer#MAX_VALUE} without that limit
+     * @param busiest the connections of the busiest address in each group of addresses. A short
+     *     hash chooses the group, so that the facts name no client
+     */
+    public record Connections(int open, int max, int addressMax, List<Integer> busiest) {
+
+        private static final int GROUP_BITS = 6;
+
+        /** All releases must put an address into the same group. */
+        public static Connections of(Map<InetAddress, Integer> byAddress, int max, int addressMax) {
+            int[] busiest = new int[1 << GROUP_BITS];
+            int open = 0;
+            for (Map.Entry<InetAddress, Integer> each : byAddress.entrySet()) {
+                int group =
+                        Arrays.hashCode(each.getKey().getAddress()) * 0x9E3779B9
+                                >>> (Integer.SIZE - GROUP_BITS);
+                busiest[group] = Math.max(busiest[group], each.getValue());
+                open += each.getValue();
+            }
+            return new Connections(open, max, addressMax, Arrays.stream(busiest).boxed().toList());
+        }
+
+        /** The share of the nearest limit that is used. */
+        public double share() {
+            return Math.max((double) open / max, (double) Collections.max(busiest) / addressMax);
+        }
     }
 
     /** Whether the store is ready for a restore. */
@@ -156,5 +196,13 @@ public record ServerFacts(
 
     public boolean hasFound(FindingKind kind) {
         return findings.stream().anyMatch(one -> one.id.equals(kind.id()));
+    }
+
+    /** Adds a finding that the caller has made about this server. */
+    public ServerFacts with(Finding found) {
+        List<OwnFinding> all =
+                Stream.concat(findings.stream(), Stream.of(OwnFinding.of(found))).toList();
+        return new ServerFacts(
+                sid, build, zone, state, members, settings, evidence, all, complete, accepted);
     }
 }

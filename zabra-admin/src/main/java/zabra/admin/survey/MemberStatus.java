@@ -233,6 +233,18 @@ public record MemberStatus(
         return obstacle == Obstacle.LATE;
     }
 
+    public Evidence evidence() {
+        if (facts.filter(ServerFacts::predicts).isPresent()) {
+            return facts.get().complete() ? Evidence.TOLD : Evidence.LATE;
+        }
+        if (obstacle == Obstacle.NOT_ALLOWED) {
+            return Evidence.HIDDEN;
+        }
+        return isLate() || (!isReachable() && facts.isEmpty())
+                ? Evidence.LATE
+                : Evidence.CANNOT_TELL;
+    }
+
     /** Whether a later question may get more than this one did. */
     public boolean isSlow() {
         return isLate()

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
@@ -22,7 +23,7 @@ import zabra.protocol.Zxid;
  *
  * @param severity that of the worst finding that is not accepted
  * @param quorum whether the answers show that writes are possible
- * @param mayFail how many more servers may fail; empty without a quorum
+ * @param mayFail how many more servers may fail; empty without a quorum, and if that is unknown
  * @param findings the worst first
  */
 public record Assessment(
@@ -43,7 +44,12 @@ public record Assessment(
             String about,
             String text,
             String remedy,
-            boolean accepted) {}
+            boolean accepted) {
+
+        public boolean is(FindingKind kind) {
+            return id.equals(kind.id());
+        }
+    }
 
     /**
      * @param id -1 if it is unknown
@@ -66,8 +72,14 @@ public record Assessment(
      * The verdict of the {@link Judge} about one server.
      *
      * @param stopFindings the ids of the findings behind that verdict
+     * @param excused the servers whose role alone has counted for a yes; empty if there are none
      */
-    public record Stop(String mayStop, List<String> stopFindings) {}
+    public record Stop(String mayStop, List<String> stopFindings, Optional<List<Long>> excused) {
+
+        public boolean isYes() {
+            return mayStop.equals(StopVerdict.Answer.YES.word());
+        }
+    }
 
     /**
      * @param members empty for a standalone server, and if they are unknown
@@ -76,10 +88,13 @@ public record Assessment(
      */
     public static Assessment of(
             Optional<Membership> members, List<MemberStatus> answers, Set<String> accepted) {
-        Judge judge = Judge.of(members, answers);
+        return of(Judge.of(members, answers), accepted);
+    }
+
+    public static Assessment of(Judge judge, Set<String> accepted) {
         QuorumFindings quorum = judge.quorum();
         List<MemberStatus> servers = judge.servers();
-        FactFindings facts = new FactFindings(members, servers);
+        FactFindings facts = new FactFindings(quorum.members(), servers);
         Set<String> ids = new HashSet<>(accepted);
         ids.addAll(facts.accepted());
         if (ids.contains(FindingKind.SERVER_DETAILS_UNKNOWN.id())) {
@@ -105,9 +120,9 @@ public record Assessment(
                 servers.stream().map(server -> server(server, judge)).toList());
     }
 
-    /** For a user who may not see the members. It has only these findings. */
-    public static Assessment of(List<Finding> found) {
-        List<Line> lines = lines(found, Set.of());
+    /** For a caller that sees only one server. It has only these findings. */
+    public static Assessment of(List<Finding> found, Set<String> accepted) {
+        List<Line> lines = lines(found, accepted);
         return new Assessment(
                 worst(lines).word(),
                 title(lines),
@@ -152,15 +167,21 @@ public record Assessment(
     }
 
     private static Severity worst(List<Line> lines) {
-        return weight(lines.getFirst());
+        return lines.isEmpty() ? Severity.OK : weight(lines.getFirst());
+    }
+
+    /** The worst line that has one of these kinds. */
+    public Optional<Line> first(FindingKind... kinds) {
+        return findings.stream().filter(line -> Stream.of(kinds).anyMatch(line::is)).findFirst();
     }
 
     private static String title(List<Line> lines) {
-        List<String> open = lines.stream().filter(line -> !line.accepted).map(Line::id).toList();
-        if (open.contains(FindingKind.ENSEMBLE_DOWN.id())) {
+        Predicate<FindingKind> isOpen =
+                kind -> lines.stream().anyMatch(line -> line.is(kind) && !line.accepted);
+        if (isOpen.test(FindingKind.ENSEMBLE_DOWN)) {
             return "No answer";
         }
-        if (open.contains(FindingKind.ENSEMBLE_NO_QUORUM.id())) {
+        if (isOpen.test(FindingKind.ENSEMBLE_NO_QUORUM)) {
             return "No quorum";
         }
         return switch (worst(lines)) {
@@ -169,9 +190,9 @@ public record Assessment(
                     Stream.of(
                                             FindingKind.ENSEMBLE_AT_RISK,
                                             FindingKind.ENSEMBLE_FAILOVER,
+                                            FindingKind.CAPACITY_CONNECTIONS,
                                             FindingKind.RESTART_FAILS)
-                                    .map(FindingKind::id)
-                                    .anyMatch(open::contains)
+                                    .anyMatch(isOpen)
                             ? "At risk"
                             : "Needs attention";
             case UNKNOWN -> "Partly unknown";
@@ -194,6 +215,8 @@ public record Assessment(
                 status.filter(_ -> server.sid() >= 0).map(all -> all.isMember(server.sid())),
                 new Stop(
                         stop.answer().word(),
-                        stop.findings().stream().map(Finding::id).distinct().toList()));
+                        stop.findings().stream().map(Finding::id).distinct().toList(),
+                        Optional.of(judge.excused())
+                                .filter(some -> stop.isYes() && !some.isEmpty())));
     }
 }

@@ -17,8 +17,8 @@ import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
+import zabra.admin.survey.Evidence;
 import zabra.admin.survey.MemberStatus;
-import zabra.admin.survey.MemberStatus.Obstacle;
 import zabra.consensus.quorum.Membership;
 
 /**
@@ -27,7 +27,7 @@ import zabra.consensus.quorum.Membership;
  */
 record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
 
-    /** The age at which the chart's alert begins. */
+    /** A continuous backup that is older has stopped. */
     private static final long CONTINUOUS_MILLIS_MAX = 60_000;
 
     /** Machines of one size do not report quite the same memory. */
@@ -224,14 +224,14 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     }
 
     /** One finding stands for all that a server has not told, or cannot know now. */
-    private static List<Finding> own(MemberStatus server) {
+    static List<Finding> own(MemberStatus server) {
         Optional<ServerFacts> facts = server.facts();
         List<Finding> found = new ArrayList<>();
         facts.ifPresent(told -> told.findings().forEach(one -> found.add(one.finding())));
         boolean complete = facts.filter(ServerFacts::complete).isPresent();
         if (!complete || server.mode() == MemberStatus.Mode.SEARCHING) {
             found.removeIf(one -> one.is(FindingKind.RESTART_UNKNOWN));
-        } else if (!facts.orElseThrow().predicts()) {
+        } else if (server.evidence() == Evidence.CANNOT_TELL) {
             found.add(
                     FindingKind.RESTART_UNKNOWN.found(
                             "Its release does not check whether it would restart, or survive a"
@@ -239,7 +239,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                             "Update the server."));
         }
         if (!complete
-                && (server.isReachable() || facts.isPresent())
+                && server.hasAnswered()
                 && facts.filter(told -> told.hasFound(FindingKind.SERVER_DISK_FAILS)).isEmpty()) {
             found.add(unseen(server));
         }
@@ -254,18 +254,22 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                 "Limits, disks, certificates, ACLs, backups and the next failover could not be"
                         + " seen.";
         FindingKind kind = FindingKind.SERVER_DETAILS_UNKNOWN;
-        if (server.isZooKeeper()) {
-            return kind.found(
-                    text, "ZooKeeper does not tell them. Run zabra check zoo.cfg on its machine.");
-        }
-        if (server.facts().filter(ServerFacts::hasTimedOut).isPresent()) {
-            return kind.found(
-                    text,
-                    "The server could not read its dataDir or its tree in time. Look at its disk.");
-        }
-        return server.obstacle() == Obstacle.NOT_ALLOWED
-                ? kind.found(text)
-                : kind.found(
-                        text, "Ask again. ZooKeeper and releases before 0.4.0 never tell them.");
+        return switch (server.evidence()) {
+            case HIDDEN -> kind.found(text);
+            case CANNOT_TELL ->
+                    kind.found(
+                            text + " So only its role counts for a stop.",
+                            (server.isZooKeeper()
+                                            ? "ZooKeeper does"
+                                            : "ZooKeeper and releases before 0.4.0 do")
+                                    + " not tell them. Run zabra check zoo.cfg on its machine.");
+            case TOLD, LATE ->
+                    kind.found(
+                            text,
+                            server.facts().isPresent()
+                                    ? "The server could not read its dataDir or its tree in time."
+                                            + " Look at its disk."
+                                    : "Ask again on the machine of a server.");
+        };
     }
 }

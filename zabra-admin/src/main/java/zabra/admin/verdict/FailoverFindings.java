@@ -17,6 +17,7 @@ import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Link;
 import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.Evidence;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Mode;
 import zabra.consensus.quorum.Member;
@@ -230,28 +231,40 @@ final class FailoverFindings {
                 && (cut || !reliable.survives(lost));
     }
 
-    /**
-     * Whether a voter serves that has not told that it takes part in the probes. The finding about
-     * that voter says so. ZooKeeper and older releases prove nothing, which must not prevent their
-     * replacement.
-     */
-    boolean hasOutsider() {
-        return status.servers().stream()
-                .anyMatch(server ->
-                        voters.contains(server.sid())
-                                && server.facts().filter(ServerFacts::predicts).isEmpty());
+    /** Empty if these voters can elect a leader and commit, as far as the evidence shows. */
+    Optional<Finding> presentDanger() {
+        return Optional.of(
+                        FindingKind.ENSEMBLE_FAILOVER.found(
+                                "The voters that remain may be unable to elect a leader or to"
+                                        + " commit.",
+                                "See zabra status."))
+                .filter(_ -> isRisky(Set.of()));
     }
 
-    /** Empty if each link between the voters has a result of this age at most, or can have none. */
+    /** The voters that serve, and have this kind of evidence. */
+    Set<Long> voters(Evidence kind) {
+        return status.servers().stream()
+                .filter(one -> one.evidence() == kind)
+                .map(MemberStatus::sid)
+                .filter(voters::contains)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Empty if each link between the voters that have told their facts has a result of this age at
+     * most. Only the leader has these results. Other findings name the voters without facts.
+     */
     Optional<Finding> unknown(long ageMillisMax) {
+        Set<Long> told = voters(Evidence.TOLD);
         long results =
                 links.stream()
                         .filter(link ->
-                                voters.contains(link.from())
-                                        && voters.contains(link.to())
+                                told.contains(link.from())
+                                        && told.contains(link.to())
                                         && link.ageMillis() <= ageMillisMax)
                         .count();
-        return hasOutsider() || results == 2L * voters.size() * (voters.size() - 1)
+        return status.leader().filter(one -> told.contains(one.sid())).isEmpty()
+                        || results == 2L * told.size() * (told.size() - 1)
                 ? Optional.empty()
                 : Optional.of(
                         FindingKind.ENSEMBLE_FAILOVER_UNKNOWN.found(

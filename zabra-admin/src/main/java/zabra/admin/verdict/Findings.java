@@ -49,6 +49,15 @@ public final class Findings {
         return FindingKind.SERVER_DOWN.found(text, check);
     }
 
+    /** What the judge says about one server from the facts of that server alone. */
+    public static List<Finding> ofItself(MemberStatus server) {
+        List<Finding> found = FactFindings.own(server);
+        if (server.mode() == MemberStatus.Mode.SEARCHING) {
+            found.add(notServing(server));
+        }
+        return found;
+    }
+
     /** Gives a finding to the servers that have it. */
     static Finding about(List<MemberStatus> servers, Finding found) {
         return found.about(names(servers)).of(servers.stream().map(MemberStatus::sid).toList());
@@ -65,7 +74,13 @@ public final class Findings {
                                         + why
                                         + (why.endsWith(".") ? "" : "."),
                                 ""))
-                .orElse(notServing());
+                .orElse(
+                        server.role().equals("read-only")
+                                ? notServing()
+                                        .saying(
+                                                outside(server.role()).text(),
+                                                notServing().remedy())
+                                : notServing());
     }
 
     public static Finding notServing() {
@@ -89,7 +104,7 @@ public final class Findings {
                         + "' zoo.cfg");
     }
 
-    public static Finding outside(String mode) {
+    static Finding outside(String mode) {
         return FindingKind.SERVER_OUTSIDE.found("It is not in a quorum: its mode is " + mode + ".");
     }
 
@@ -110,7 +125,7 @@ public final class Findings {
                 "No server tells its members, so the quorum is unknown.");
     }
 
-    public static Finding otherMembers(Collection<Long> theirs) {
+    static Finding otherMembers(Collection<Long> theirs) {
         return FindingKind.ENSEMBLE_MEMBERS_DIFFER.found(
                 "Its server lines are not the others': it has servers "
                         + theirs

@@ -9,13 +9,14 @@ import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.Evidence;
 import zabra.admin.survey.MemberStatus;
 import zabra.consensus.quorum.Membership;
 
 /**
  * Makes the findings from the answers of the members, and says whether a server may stop. The
- * status, the check, {@code zabra ensemble}, the console and the wait before a stop all ask this
- * class. Immutable.
+ * status, the check, {@code zabra ensemble}, the console, the alerts, the scaling and the wait
+ * before a stop all ask this class. Immutable.
  */
 public final class Judge {
 
@@ -35,25 +36,15 @@ public final class Judge {
         QuorumFindings quorum = QuorumFindings.of(members, answers);
         List<Finding> found = new ArrayList<>(quorum.all());
         found.addAll(new FactFindings(members, quorum.servers()).all());
+        if (found.stream().anyMatch(one -> one.is(FindingKind.CAPACITY_CONNECTIONS))) {
+            // Each server has looked only at its own limits.
+            found.removeIf(one -> one.is(FindingKind.CAPACITY));
+        }
         return new Judge(quorum, found);
     }
 
     public static Judge of(EnsembleStatus status) {
         return of(Optional.of(status.membership()), status.servers());
-    }
-
-    /**
-     * Adds the findings of a caller that has looked closer. Each replaces the findings with its
-     * rule about the same server.
-     */
-    public Judge with(List<Finding> closer) {
-        List<Finding> all = new ArrayList<>(findings);
-        for (Finding one : closer) {
-            all.removeIf(
-                    known -> known.stop() == one.stop() && known.servers().equals(one.servers()));
-        }
-        all.addAll(closer);
-        return new Judge(quorum, all);
     }
 
     public List<Finding> findings() {
@@ -69,14 +60,20 @@ public final class Judge {
         return quorum;
     }
 
-    /** Whether the answers show a leader with a quorum, or a standalone server. */
-    public boolean hasQuorum() {
-        return quorum.hasQuorum();
+    /** The servers whose role alone counts, because they cannot tell their facts. */
+    public List<Long> excused() {
+        return servers().stream()
+                .filter(one -> one.evidence() == Evidence.CANNOT_TELL)
+                .map(MemberStatus::sid)
+                .toList();
     }
 
-    /** How many more servers may fail; empty without a quorum. */
-    public Optional<Integer> failures() {
-        return quorum.failures();
+    /**
+     * Why the voters of these members may be unable to go on, if they replace the present voters.
+     */
+    public Optional<Finding> dangerOf(Membership next) {
+        return new FailoverFindings(new EnsembleStatus(next, servers(), -1, 0), Set.of())
+                .presentDanger();
     }
 
     public StopVerdict mayStop(long sid) {
@@ -115,7 +112,7 @@ public final class Judge {
             FailoverFindings failover = new FailoverFindings(quorum.status().get(), accepted);
             against.addAll(failover.dangers(serving, leaving));
             failover.unknown(ServerFacts.STOP_EVIDENCE_MILLIS_MAX)
-                    .filter(_ -> hasQuorum())
+                    .filter(_ -> quorum.hasQuorum())
                     .ifPresent(against::add);
         }
         return new StopVerdict(
@@ -128,14 +125,24 @@ public final class Judge {
     }
 
     /** The stop of a server that serves nobody harms nobody, and is often the cure. */
-    private static boolean concerns(Finding found, List<Long> sids, boolean serve) {
+    private boolean concerns(Finding found, List<Long> sids, boolean serve) {
         boolean named = sids.stream().anyMatch(found.servers()::contains);
-        return switch (found.stop()) {
-            // FailoverFindings decides these for each stop.
-            case NONE, DISCOUNTS, ENDANGERS -> false;
-            case OUTAGE -> serve && named;
-            case UNKNOWN, WAIT, BLOCKS -> serve;
-            case FORBIDS, DISQUALIFIES -> serve || named;
-        };
+        return !isExcused(found)
+                && switch (found.stop()) {
+                    // FailoverFindings decides these for each stop.
+                    case NONE, DISCOUNTS, ENDANGERS -> false;
+                    case OUTAGE, DOUBTS, OVERLOADS -> serve && named;
+                    case WAIT, BLOCKS -> serve;
+                    case UNKNOWN, FORBIDS, DISQUALIFIES -> serve || named;
+                };
+    }
+
+    /** ZooKeeper and older releases prove nothing, which must not prevent their replacement. */
+    private boolean isExcused(Finding found) {
+        return (found.is(FindingKind.SERVER_DETAILS_UNKNOWN)
+                        || found.is(FindingKind.RESTART_UNKNOWN))
+                && servers().stream()
+                        .filter(one -> found.servers().contains(one.sid()))
+                        .allMatch(one -> one.evidence() == Evidence.CANNOT_TELL);
     }
 }

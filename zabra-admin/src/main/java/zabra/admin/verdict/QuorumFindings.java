@@ -9,6 +9,7 @@ import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.survey.EnsembleStatus;
+import zabra.admin.survey.Evidence;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Mode;
 import zabra.consensus.quorum.Membership;
@@ -63,11 +64,22 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         return isAlone() || status().filter(EnsembleStatus::hasQuorum).isPresent();
     }
 
-    /** How many more servers may fail; empty without a quorum. */
+    /** How many more servers may fail; empty without a quorum, and if evidence is missing. */
     Optional<Integer> failures() {
-        return isAlone()
-                ? Optional.of(0)
-                : status().filter(EnsembleStatus::hasQuorum).map(all -> failover(all).failures());
+        if (isAlone()) {
+            return Optional.of(0);
+        }
+        boolean missing =
+                servers.stream()
+                        .anyMatch(one -> one.mode() != Mode.SILENT && one.evidence().isMissing());
+        return status().filter(EnsembleStatus::hasQuorum)
+                .map(QuorumFindings::failover)
+                .filter(failover ->
+                        failover.failures() == 0
+                                || (!missing
+                                        && failover.unknown(ServerFacts.EVIDENCE_MILLIS_MAX)
+                                                .isEmpty()))
+                .map(FailoverFindings::failures);
     }
 
     /** A server that has told its facts through another member can elect and commit. */
@@ -79,6 +91,10 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
     boolean isIdle(long sid) {
         boolean allIdle =
                 !in(Mode.SEARCHING).isEmpty() && servers.stream().noneMatch(MemberStatus::serves);
+        // Only the leader knows whether a silent server follows.
+        boolean leaderKnows =
+                hasQuorum()
+                        && in(Mode.LEADING).stream().noneMatch(one -> one.evidence().isMissing());
         List<MemberStatus> named = servers.stream().filter(one -> one.sid() == sid).toList();
         return !isAlone()
                 && !named.isEmpty()
@@ -87,7 +103,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                                 one.hasAnswered()
                                         ? !one.serves()
                                         : one.mode() == Mode.SILENT
-                                                && (hasQuorum()
+                                                && (leaderKnows
                                                         || (allIdle && !mayServeUnseen(one))));
     }
 
@@ -207,6 +223,10 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
             case LEADING, FOLLOWING, OBSERVING ->
                     status().flatMap(all -> all.behind(server))
                             .filter(behind -> behind > LAG_MAX)
+                            .filter(_ ->
+                                    server.facts()
+                                            .filter(told -> told.hasFound(FindingKind.SERVER_LAGS))
+                                            .isEmpty())
                             .map(behind -> Findings.lags("it lacks " + behind + " transactions"));
         };
     }
@@ -217,10 +237,11 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         FailoverFindings failover = failover(status);
         found.addAll(failover.dangers());
         int failures = failover.failures();
-        Optional<Finding> unknown =
-                failover.unknown(ServerFacts.EVIDENCE_MILLIS_MAX).filter(_ -> failures > 0);
-        unknown.ifPresent(found::add);
-        boolean proven = failures > 0 && unknown.isEmpty() && !failover.hasOutsider();
+        failover.unknown(ServerFacts.EVIDENCE_MILLIS_MAX)
+                .filter(_ -> failures > 0)
+                .ifPresent(found::add);
+        boolean proven =
+                failures().orElse(0) > 0 && failover.voters(Evidence.CANNOT_TELL).isEmpty();
         if (proven) {
             String count = failures + (failures == 1 ? " more server" : " more servers");
             found.add(FindingKind.ENSEMBLE_TOLERANCE.fine(count + " may fail."));
@@ -235,6 +256,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                         })
                 .ifPresent(found::add);
         found.addAll(failover.brokenLinks());
+        found.addAll(new ConnectionFindings(status).all());
         return found;
     }
 

@@ -3,6 +3,7 @@ package zabra.admin.verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.StopRule;
 
@@ -29,8 +30,8 @@ public record StopVerdict(List<Finding> findings) {
         public static Answer of(Finding found) {
             return switch (found.stop()) {
                 case NONE, OUTAGE, DISCOUNTS -> YES;
-                case UNKNOWN -> UNKNOWN;
-                case ENDANGERS, WAIT, FORBIDS, DISQUALIFIES, BLOCKS -> NO;
+                case UNKNOWN, DOUBTS -> UNKNOWN;
+                case ENDANGERS, OVERLOADS, WAIT, FORBIDS, DISQUALIFIES, BLOCKS -> NO;
             };
         }
     }
@@ -43,7 +44,7 @@ public record StopVerdict(List<Finding> findings) {
         return answer() == Answer.YES;
     }
 
-    public boolean has(StopRule rule) {
-        return findings.stream().anyMatch(found -> found.stop() == rule);
+    public Optional<Finding> first(StopRule rule) {
+        return findings.stream().filter(found -> found.stop() == rule).findFirst();
     }
 }

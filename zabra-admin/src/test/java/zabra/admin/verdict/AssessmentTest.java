@@ -3,6 +3,7 @@ package zabra.admin.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ final class AssessmentTest {
         Optional<Long> logWaitMillis = Optional.of(0L);
         Finding own = FindingKind.SAVED_COPY.fine("None.");
         List<String> accepted = List.of();
+        Optional<ServerFacts.Connections> connections = Optional.empty();
 
         Server(long sid) {
             zone = "z" + sid;
@@ -111,7 +113,13 @@ final class AssessmentTest {
                         lines,
                         List.of(new Setting("tickTime", one.tickTime)),
                         new ServerFacts.Evidence(
-                                one.backup, one.store, links(), heard, one.logWaitMillis, "h:1:2"),
+                                one.backup,
+                                one.store,
+                                links(),
+                                heard,
+                                one.logWaitMillis,
+                                "h:1:2",
+                                one.connections),
                         List.of(OwnFinding.of(one.own)),
                         one.complete,
                         one.accepted);
@@ -225,7 +233,9 @@ final class AssessmentTest {
         server(3).unseen = Optional.of(Mode.SILENT);
         heard = Optional.of(List.of(2L));
         assertThat(assess().title()).isEqualTo("At risk");
-        assertThat(ids(false)).containsExactly("ensemble-at-risk", "server-down", "server-down");
+        assertThat(ids(false))
+                .containsExactly(
+                        "ensemble-at-risk", "server-down", "server-down", "server-details-unknown");
         assertThat(assess().findings().get(1).remedy()).contains("Do not restart it");
         assertThat(stops()).containsExactly("no", "no", "yes");
     }
@@ -461,5 +471,65 @@ final class AssessmentTest {
         assertThat(ids(false)).containsExactly("server-no-member");
         assertThat(assess().findings().getFirst().remedy())
                 .contains("zabra ensemble add '4=h:1:2'");
+    }
+
+    private void connect(long sid, String address, int count, int max) {
+        server(sid).connections =
+                Optional.of(
+                        ServerFacts.Connections.of(
+                                Map.of(InetAddress.ofLiteral(address), count), max, 60));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 1000, ''", "41, 1000, maxClientCnxns", "30, 45, ''", "31, 45, open files"})
+    void aStopNeedsRoomForTheClients(int each, int max, String limit) {
+        servers.keySet().forEach(sid -> connect(sid, "10.0.0.7", each, max));
+        all(one -> one.own = FindingKind.CAPACITY.fine("No limit is near."));
+
+        assertThat(stops()).containsOnly(limit.isEmpty() ? "yes" : "no");
+        assertThat(firstText()).contains(limit);
+        assertThat(ids(true).contains("capacity")).isEqualTo(limit.isEmpty());
+    }
+
+    @Test
+    void busyAddressesOfDifferentClientsFit() {
+        servers.keySet().forEach(sid -> connect(sid, "10.0.0." + sid, 59, 1000));
+        assertThat(ids(false)).isEmpty();
+    }
+
+    @Test
+    void onlyTheServerWhoseClientsDoNotFitMustStay() {
+        connect(1, "10.0.0.7", 50, 1000);
+        connect(2, "10.0.0.7", 5, 20);
+        connect(3, "10.0.0.7", 5, 20);
+        assertThat(stops()).containsExactly("no", "yes", "yes");
+    }
+
+    @Test
+    void aServerWhoseRestartIsUnknownGetsNoYes() {
+        server(2).own = Findings.restartUnknown("java.env has changed", "");
+        assertThat(stops()).containsExactly("yes", "unknown", "yes");
+    }
+
+    @Test
+    void aYesNamesTheServersThatItExcuses() {
+        assertThat(assess().servers()).allMatch(one -> one.stop().excused().isEmpty());
+        server(3).logWaitMillis = Optional.empty();
+        assertThat(assess().servers())
+                .allMatch(one -> one.stop().excused().equals(Optional.of(List.of(3L))));
+    }
+
+    @Test
+    void aVoterMayLeaveIfTheOthersAreAReliableQuorumOfThemselves() {
+        ensemble(4, "");
+        Membership three = Membership.parse(lines.replaceFirst("server.4=.*", ""));
+        for (long slow : List.of(2L, 3L)) {
+            server(slow).own = FindingKind.SERVER_DISK_SLOW.found("Waits.");
+            Judge judge =
+                    Judge.of(
+                            Optional.of(Membership.parse(lines)),
+                            servers.keySet().stream().map(this::status).toList());
+            assertThat(judge.dangerOf(three).isPresent()).isEqualTo(slow == 3);
+        }
     }
 }

@@ -10,11 +10,13 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -357,6 +359,21 @@ public final class ClientListener {
         if (lane != null) {
             lane.execute(() -> action.accept(connection));
         }
+    }
+
+    /** The connections that count for the limits. Any thread. */
+    public Map<InetAddress, Integer> connectionsByAddress() {
+        return admission.byAddress();
+    }
+
+    /** By the configuration, and by the limit of open files. */
+    public int connectionsMax() {
+        return admission.totalMax();
+    }
+
+    /** {@link Integer#MAX_VALUE} without that limit. */
+    public int connectionsOfAddressMax() {
+        return limits().perClientMax() > 0 ? limits().perClientMax() : Integer.MAX_VALUE;
     }
 
     /** Connections refused for a limit, since start. */

@@ -8,6 +8,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import java.net.InetAddress;
+import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +62,17 @@ final class ConnectionLimits extends ChannelInboundHandlerAdapter {
     /** Applies to those that come from now on. Any thread. */
     void change(ConnectionOptions next) {
         limits = next;
+    }
+
+    /** Any thread. */
+    Map<InetAddress, Integer> byAddress() {
+        return Collections.unmodifiableMap(perClient);
+    }
+
+    /** Any thread. */
+    int totalMax() {
+        int configured = limits.totalMax();
+        return configured > 0 ? Math.min(configured, handles) : handles;
     }
 
     /** Connections refused for a limit, since start. Any thread. */

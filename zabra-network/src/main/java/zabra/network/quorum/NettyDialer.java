@@ -75,9 +75,12 @@ final class NettyDialer implements Dialer {
         return switch (cause) {
             case ConnectTimeoutException _ -> NO_ANSWER;
             case NoRouteToHostException _ -> "no route to host";
-            case ConnectException _ -> REFUSED;
-            default -> cause.toString();
+            default -> isRefusal(cause) ? REFUSED : cause.toString();
         };
+    }
+
+    private static boolean isRefusal(Throwable cause) {
+        return cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException);
     }
 
     private final class Attempt {
@@ -91,6 +94,9 @@ final class NettyDialer implements Dialer {
         private Loop.Timer deadline;
         private int pending;
         private boolean done;
+
+        /** The addresses that have not refused the connection. */
+        private int notRefused;
 
         Attempt(String name, List<PeerAddress> addresses, Outcome outcome) {
             this.name = name;
@@ -125,6 +131,7 @@ final class NettyDialer implements Dialer {
                 deadline = loop.after(timeoutMillis, this::timeOut);
             }
             pending += found.length;
+            notRefused += Math.max(1, found.length);
             for (InetAddress host : found) {
                 loop.connect(new InetSocketAddress(host, address.port()), timeoutMillis)
                         .addListener((ChannelFuture connected) -> connected(address, connected));
@@ -136,6 +143,9 @@ final class NettyDialer implements Dialer {
             if (!connected.isSuccess()) {
                 LOG.debug("No connection to {}: {}", address, connected.cause().toString());
                 problems.add(problem(connected.cause()));
+                if (isRefusal(connected.cause())) {
+                    notRefused--;
+                }
                 answered();
             } else if (done) {
                 connected.channel().close();
@@ -174,7 +184,11 @@ final class NettyDialer implements Dialer {
         private void answered() {
             if (--pending == 0 && !done) {
                 finish();
-                outcome.failed(String.join(", ", problems));
+                if (notRefused == 0) {
+                    outcome.refused();
+                } else {
+                    outcome.failed(String.join(", ", problems));
+                }
             }
         }
 

@@ -25,7 +25,7 @@ import zabra.network.tls.NameRules;
 import zabra.network.tls.PortMode;
 import zabra.network.tls.TestStores;
 import zabra.network.tls.TlsContext;
-import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.ensemble.Reach;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 
@@ -193,11 +193,11 @@ final class QuorumTlsTest {
     }
 
     private static Optional<String> probe(Server from, Member to) {
-        Optional<String> result;
+        Reach result;
         do {
             result = from.network().port().probe(to);
-        } while (result.equals(Optional.of(EnsemblePort.PROBING)));
-        return result;
+        } while (result.equals(Reach.PENDING));
+        return result.problem();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package zabra.peer.ensemble;
 
-import java.util.Optional;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Member;
 import zabra.protocol.quorum.LeaseMessage;
@@ -11,8 +10,6 @@ import zabra.protocol.quorum.Notification;
  * Replica thread only; nothing here blocks.
  */
 public interface EnsemblePort {
-    /** The result of {@link #probe} before the first attempt has ended. */
-    String PROBING = "no answer yet";
 
     /** Sends a vote. It replaces an earlier one to the same server that has not left yet. */
     void sendVote(long sid, Notification notification);
@@ -108,10 +105,10 @@ public interface EnsemblePort {
     /**
      * Tries to connect to that server in the background. Any thread.
      *
-     * @return why the last attempt failed; empty if one has succeeded in the last seconds
+     * @return connected if an attempt has succeeded in the last seconds
      */
-    default Optional<String> probe(Member server) {
-        return Optional.empty();
+    default Reach probe(Member server) {
+        return Reach.CONNECTED;
     }
 
     /**

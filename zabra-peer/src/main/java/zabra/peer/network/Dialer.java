@@ -33,6 +33,11 @@ public interface Dialer {
          * @param problem why there is no connection, for operators
          */
         void failed(String problem);
+
+        /** Each host has answered that nothing listens on the port. */
+        default void refused() {
+            failed(REFUSED);
+        }
     }
 
     /** Whether a host has this numeric address, as far as that is known without waiting. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,6 +14,7 @@ import zabra.peer.ensemble.Contact;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.PeerLink;
+import zabra.peer.ensemble.Reach;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerAddress;
@@ -287,8 +287,8 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     }
 
     @Override
-    public Optional<String> probe(Member server) {
-        return probes.problem(server);
+    public Reach probe(Member server) {
+        return probes.reach(server);
     }
 
     @Override

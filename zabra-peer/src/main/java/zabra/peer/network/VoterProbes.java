@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import zabra.consensus.quorum.Member;
-import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.ensemble.Reach;
 import zabra.protocol.quorum.PeerAddress;
 
 /**
@@ -27,28 +27,28 @@ final class VoterProbes {
     }
 
     /** See {@link zabra.peer.ensemble.EnsemblePort#probe}. */
-    synchronized Optional<String> problem(Member voter) {
+    synchronized Reach reach(Member voter) {
         long now = ports.loop().nanos();
         probes.values()
                 .removeIf(probe -> probe.pending == 0 && now - probe.endedNanos > VALID_NANOS);
         Probe probe = probes.get(voter.endpoints());
         if (probe == null) {
             if (probes.size() >= PROBES_MAX) {
-                return Optional.of(EnsemblePort.PROBING);
+                return Reach.PENDING;
             }
             probe = new Probe(voter.endpoints());
             probes.put(voter.endpoints(), probe);
         }
-        if (probe.pending == 0 && probe.problem.isPresent()) {
+        if (probe.pending == 0 && !probe.reach.connected()) {
             probe.start();
         }
-        return probe.problem;
+        return probe.reach;
     }
 
     private final class Probe {
         private final List<Member.Endpoint> endpoints;
         private final List<String> failures = new ArrayList<>();
-        private Optional<String> problem = Optional.of(EnsemblePort.PROBING);
+        private Reach reach = Reach.PENDING;
         private int pending;
         private long endedNanos;
 
@@ -77,11 +77,16 @@ final class VoterProbes {
 
                         @Override
                         public void failed(String why) {
-                            boolean fine = mayRefuse && why.equals(Dialer.REFUSED);
-                            ended(
-                                    fine
-                                            ? Optional.empty()
-                                            : Optional.of(addresses.getFirst() + ": " + why));
+                            ended(Optional.of(addresses.getFirst() + ": " + why));
+                        }
+
+                        @Override
+                        public void refused() {
+                            if (mayRefuse) {
+                                ended(Optional.empty());
+                            } else {
+                                failed(Dialer.REFUSED);
+                            }
                         }
                     };
             ports.loop().execute(() -> dialer.dial(addresses, outcome));
@@ -91,7 +96,12 @@ final class VoterProbes {
             synchronized (VoterProbes.this) {
                 failure.ifPresent(failures::add);
                 if (--pending == 0) {
-                    problem = failures.stream().sorted().findFirst();
+                    reach =
+                            failures.stream()
+                                    .sorted()
+                                    .findFirst()
+                                    .map(Reach::failed)
+                                    .orElse(Reach.CONNECTED);
                     endedNanos = ports.loop().nanos();
                 }
             }

@@ -1,6 +1,5 @@
 package zabra.peer.replica;
 
-import java.util.Optional;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -10,6 +9,7 @@ import zabra.consensus.zab.Zab;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.ensemble.Reach;
 import zabra.peer.port.PeerEvents;
 import zabra.protocol.ErrorCode;
 import zabra.tree.prepare.MembershipChanges;
@@ -86,12 +86,12 @@ final class MemberChanges {
                 .filter(server -> !inForce.members().containsKey(server.sid()))
                 .forEach(port::announce);
         for (long voter : next.voters()) {
-            Optional<String> problem =
+            Reach reach =
                     inForce.isVoter(voter)
-                            ? Optional.empty()
+                            ? Reach.CONNECTED
                             : port.probe(next.members().get(voter));
-            if (problem.isPresent()) {
-                problem.filter(why -> !why.equals(EnsemblePort.PROBING))
+            if (!reach.connected()) {
+                reach.problem()
                         .ifPresent(why ->
                                 events.membershipRefused(
                                         "this leader cannot connect to server "

@@ -91,7 +91,11 @@ public final class StartFiles {
     /** The Java runtime and the jars of this process. */
     public static List<Path> program() {
         return Stream.concat(
-                        Stream.of(System.getProperty("java.home") + "/bin/java"),
+                        Stream.of(
+                                        "/bin/java",
+                                        "/lib/modules",
+                                        "/lib/server/" + System.mapLibraryName("jvm"))
+                                .map(System.getProperty("java.home")::concat),
                         Stream.of(
                                 System.getProperty("java.class.path", "")
                                         .split(File.pathSeparator, -1)))

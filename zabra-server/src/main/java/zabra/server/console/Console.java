@@ -11,12 +11,12 @@ import zabra.json.JsonObject;
 import zabra.network.client.ClientListener;
 import zabra.network.http.HttpPage;
 import zabra.network.timer.PeriodicTask;
-import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
 import zabra.server.administration.control.Dispatcher;
 import zabra.server.administration.control.MemberRequests;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.ConsolePages.Access;
+import zabra.server.selfcheck.verdict.MemberProbes;
 import zabra.server.telemetry.status.ServerStatus;
 
 /** Assembles the console of a server, and runs its timer. Thread-safe. */
@@ -39,7 +39,7 @@ public final class Console implements AutoCloseable {
             TreeBrowser browser,
             MemberRequests members,
             Dispatcher dispatcher,
-            Certificates certificates,
+            MemberProbes probes,
             Clock clock) {
         Predicate<UserSession> administrators =
                 user -> dispatcher.allows(user.caller(), Right.ADMINISTRATOR);
@@ -56,12 +56,7 @@ public final class Console implements AutoCloseable {
                         logins,
                         members.ownId(),
                         user -> dispatcher.allows(user.caller(), Right.CLIENT));
-        OverviewApi overview =
-                new OverviewApi(
-                        config.get(),
-                        status,
-                        dispatcher,
-                        new MemberProbes(config, status, dispatcher, certificates, clock));
+        OverviewApi overview = new OverviewApi(config.get(), status, dispatcher, probes);
         pages = new ConsolePages(config.get().http().console(), login, members);
         pages.add(
                 "state",

@@ -3,7 +3,6 @@ package zabra.server.console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
@@ -16,7 +15,7 @@ import zabra.json.JsonRecords;
 import zabra.server.administration.control.Dispatcher;
 import zabra.server.config.ServerConfig;
 import zabra.server.selfcheck.checklist.OwnFacts;
-import zabra.server.telemetry.status.QuorumStatus;
+import zabra.server.selfcheck.verdict.MemberProbes;
 import zabra.server.telemetry.status.ServerStatus;
 import zabra.server.telemetry.status.ServerVersion;
 
@@ -58,12 +57,8 @@ record OverviewApi(
     }
 
     private Assessment assessment(UserSession user) {
-        Optional<QuorumStatus> member = status.member();
         if (seesMembers(user)) {
-            return Assessment.of(
-                    member.map(QuorumStatus::membership),
-                    member.map(probes::ask).orElseGet(() -> List.of(probes.alone())),
-                    Set.of());
+            return Assessment.of(probes.judge(), Set.of());
         }
         List<Finding> found = new ArrayList<>(OwnFacts.limits(status.capacityWarnings()));
         found.removeIf(one -> one.severity() == Severity.OK);
@@ -74,6 +69,6 @@ record OverviewApi(
                 FindingKind.ENSEMBLE_MEMBERS_UNKNOWN.found(
                         "You may not see the members and their findings.",
                         "Log in with permission to read /zookeeper/config."));
-        return Assessment.of(found);
+        return Assessment.of(found, Set.of());
     }
 }

@@ -169,10 +169,11 @@ final class SimulatedConnections {
                         failure ->
                                 loop.run(() -> {
                                     if (--pending[0] == 0 && !done[0]) {
-                                        outcome.failed(
-                                                failure == Network.Failure.REFUSED
-                                                        ? REFUSED
-                                                        : "no answer");
+                                        if (failure == Network.Failure.REFUSED) {
+                                            outcome.refused();
+                                        } else {
+                                            outcome.failed("no answer");
+                                        }
                                     }
                                 }));
             }

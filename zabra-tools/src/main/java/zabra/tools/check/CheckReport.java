@@ -111,7 +111,7 @@ public final class CheckReport {
                 about = finding.about();
                 out.println(about);
             }
-            out.printf("  %-8s  %s%n", label(finding.severity()), finding.text());
+            out.printf("  %-8s  %s%n", finding.severity().labelOfCheck(), finding.text());
             if (!finding.remedy().isEmpty()) {
                 out.printf("  %-8s  -> %s%n", "", finding.remedy());
             }
@@ -145,14 +145,5 @@ public final class CheckReport {
                 .put("about", finding.about())
                 .put("text", finding.text())
                 .put("remedy", finding.remedy());
-    }
-
-    private static String label(Severity severity) {
-        return switch (severity) {
-            case OK -> "ok";
-            case WARNING -> "warning";
-            case UNKNOWN -> "UNKNOWN";
-            case BLOCKER -> "BLOCKING";
-        };
     }
 }

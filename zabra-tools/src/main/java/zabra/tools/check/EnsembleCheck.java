@@ -1,6 +1,5 @@
 package zabra.tools.check;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,20 +7,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.findings.StopRule;
-import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.verdict.Findings;
 import zabra.admin.verdict.Judge;
 import zabra.admin.verdict.StopVerdict;
 import zabra.admin.verdict.Tolerance;
 import zabra.consensus.quorum.Membership;
-import zabra.protocol.Zxid;
 import zabra.tools.connect.FoundMembers;
 import zabra.tools.connect.ServerProbe;
 
@@ -30,8 +26,7 @@ import zabra.tools.connect.ServerProbe;
  * stop.
  */
 final class EnsembleCheck {
-    private static final long CATCH_UP_NANOS = 3_000_000_000L;
-    private static final long PAUSE_NANOS = 100_000_000L;
+
     private static final long CLOCK_MILLIS = 5_000;
 
     private final Optional<Membership> configured;
@@ -41,9 +36,6 @@ final class EnsembleCheck {
 
     /** The verdict of the last check about each server. */
     private StopVerdict each = new StopVerdict(List.of());
-
-    /** What the last check has found for the judge. */
-    private final List<Finding> evidence = new ArrayList<>();
 
     /** The number of members; 0 if the last check could not tell. */
     private int size;
@@ -67,7 +59,7 @@ final class EnsembleCheck {
         report = found.about("the ensemble");
         servers = members.probes();
         size = 0;
-        evidence.clear();
+
         Judge judge = Judge.of(members.members(), members.servers());
         servers.forEach(probe -> describe(probe, judge));
         if (servingServers().isEmpty()) {
@@ -85,11 +77,25 @@ final class EnsembleCheck {
                         .filter(target -> target.isOwn() && !allMustServe)
                         .flatMapToLong(target -> target.sid().stream())
                         .findFirst();
-        each = new StopCheck(judge.with(evidence), headings, report).check(own);
+        each = new StopCheck(judge, headings, report).check(own, notes());
     }
 
-    private void tell(ServerProbe server, Finding found) {
-        evidence.add(found.about(server.target().toString()).of(List.of(server.status().sid())));
+    /**
+     * The unknown findings that are only warnings in released procedures. A rolling update changes
+     * the files of all servers, and then checks each server on its own machine. A migration checks
+     * beside ZooKeeper, which cannot ask the other members.
+     */
+    private Set<String> notes() {
+        Set<String> ids = new TreeSet<>();
+        Optional<ServerProbe> own =
+                servers.stream().filter(one -> one.target().isOwn()).findFirst();
+        if (allMustServe || own.isPresent()) {
+            ids.add(FindingKind.RESTART_UNKNOWN.id());
+        }
+        if (own.filter(one -> one.status().isZooKeeper()).isPresent()) {
+            ids.add(FindingKind.SERVER_DETAILS_UNKNOWN.id());
+        }
+        return ids;
     }
 
     private void inspect(List<ServerProbe> serving) {
@@ -109,7 +115,7 @@ final class EnsembleCheck {
         }
         identities(serving);
         configured.or(() -> known).ifPresent(all -> members(all, serving));
-        leader(serving).ifPresent(one -> lag(one, serving));
+        leader(serving).ifPresent(this::copies);
         versions(serving);
     }
 
@@ -161,7 +167,6 @@ final class EnsembleCheck {
             return;
         }
         if (!probe.serves()) {
-            tell(probe, Findings.notServing(probe.status()));
             return;
         }
         own.add(
@@ -245,9 +250,8 @@ final class EnsembleCheck {
             OptionalLong said = server.sid();
             if (mode.isEmpty()) {
                 own.add(FindingKind.SERVER_ROLE.found("It does not tell its role."));
-            } else if (!server.status().serves()) {
-                tell(server, Findings.outside(mode));
-            } else if (said.isPresent()
+            } else if (server.status().serves()
+                    && said.isPresent()
                     && (server.sighting(server.target()).isOtherServer()
                             || !seen.add(server.id().getAsLong()))) {
                 own.add(
@@ -273,12 +277,18 @@ final class EnsembleCheck {
     private void members(Membership members, List<ServerProbe> serving) {
         size = members.members().size();
         weakPoints(members);
-        for (ServerProbe server : serving) {
-            Optional<Membership> theirs = server.membership();
-            if (theirs.isPresent() && !theirs.get().hasSameMembers(members)) {
-                tell(server, Findings.otherMembers(theirs.get().members().keySet()));
-            }
-        }
+        // The judge has compared the servers with each other, but does not know the checked file.
+        serving.stream()
+                .flatMap(one -> one.membership().stream())
+                .findFirst()
+                .filter(theirs -> !theirs.hasSameMembers(members))
+                .ifPresent(theirs ->
+                        report.blockerUnlessAccepted(
+                                FindingKind.ENSEMBLE_MEMBERS_DIFFER.found(
+                                        "The server lines of the checked file are not those of the"
+                                                + " running servers: they have servers "
+                                                + theirs.members().keySet()
+                                                + " with other addresses or roles.")));
         if (members.members().size() > servers.size()) {
             report.add(
                     FindingKind.ENSEMBLE_UNASKED.found(
@@ -316,35 +326,11 @@ final class EnsembleCheck {
         return leaders.stream().findFirst().filter(_ -> leaders.size() == 1);
     }
 
-    /** A follower may be some transactions behind, but must reach where the leader was. */
-    private void lag(ServerProbe leader, List<ServerProbe> serving) {
-        OptionalLong reached = leader.zxid();
-        if (reached.isEmpty()) {
+    /** Only the leader knows of a server that is still copying its data. */
+    private void copies(ServerProbe leader) {
+        if (leader.status().zxid() < 0) {
             about(leader)
                     .add(FindingKind.SERVER_ZXID.found("It does not tell its last transaction."));
-            return;
-        }
-        long deadline = System.nanoTime() + CATCH_UP_NANOS;
-        for (ServerProbe server : serving) {
-            OptionalLong zxid = server.zxid();
-            while (zxid.isPresent()
-                    && EnsembleStatus.behind(zxid.getAsLong(), reached.getAsLong()) > 0
-                    && System.nanoTime() < deadline) {
-                LockSupport.parkNanos(PAUSE_NANOS);
-                zxid = server.zxid();
-            }
-            if (zxid.isEmpty()
-                    || EnsembleStatus.behind(zxid.getAsLong(), reached.getAsLong()) > 0) {
-                tell(
-                        server,
-                        Findings.lags(
-                                "after 3 s it has not reached transaction "
-                                        + Zxid.toString(reached.getAsLong())
-                                        + " of the leader"
-                                        + (zxid.isPresent()
-                                                ? ", only " + Zxid.toString(zxid.getAsLong())
-                                                : "")));
-            }
         }
         OptionalLong followers = leader.number("followers");
         if (followers.isEmpty()) {
@@ -395,7 +381,7 @@ final class EnsembleCheck {
         boolean migrated = servingServers().stream().allMatch(ServerProbe::isZabra);
         whole.add(
                 FindingKind.ENSEMBLE_PLAN.fine(
-                        (each.has(StopRule.OUTAGE)
+                        (each.first(StopRule.OUTAGE).isPresent()
                                         ? (migrated ? "Restart" : "Replace")
                                                 + " the servers in this order"
                                         : "Each server can be "

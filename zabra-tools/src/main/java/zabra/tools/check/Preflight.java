@@ -80,6 +80,7 @@ public final class Preflight {
                     StartCheck.check(
                             loaded.get().config(),
                             occupant.isPresent() || wait.isPositive(),
+                            offline,
                             report.about(file));
             PortCheck.check(config, occupant, wait.isPositive(), report.about(file));
             Optional<OwnerProcess> zooKeeper = occupant.filter(OwnerProcess::isZooKeeper);

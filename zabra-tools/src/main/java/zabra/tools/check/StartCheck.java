@@ -20,11 +20,15 @@ final class StartCheck {
     private StartCheck() {}
 
     /** Returns the configuration with the stored members, if they can be read. */
-    static ServerConfig check(ServerConfig config, boolean running, CheckReport report) {
+    static ServerConfig check(
+            ServerConfig config, boolean running, boolean offline, CheckReport report) {
         // DirectoryCheck reads all data, and the command has checked the log.
         StartTrial trial =
                 new StartTrial(config, text -> report.add(FindingKind.START_NOTE.found(text)))
                         .without(Step.DATA, Step.LOG);
+        if (offline) {
+            trial.without(Step.VOTERS);
+        }
         boolean refused = false;
         for (StartTrial.Problem problem : trial.run()) {
             String text = problem.cause().getMessage();

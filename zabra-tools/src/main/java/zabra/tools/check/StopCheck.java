@@ -26,7 +26,6 @@ record StopCheck(Judge judge, Map<Long, String> headings, CheckReport report) {
     private static final Set<FindingKind> NOTES =
             Set.of(
                     FindingKind.RESTART_DIFFERS,
-                    FindingKind.RESTART_UNKNOWN,
                     FindingKind.SERVER_DIGEST,
                     FindingKind.SERVER_DISK_SLOW);
 
@@ -35,12 +34,14 @@ record StopCheck(Judge judge, Map<Long, String> headings, CheckReport report) {
      * not serve, the check asks about each server.
      *
      * @param own the server that is about to stop; empty for each server
+     * @param notes the ids of the findings that count as accepted
      * @return the verdict about each server
      */
-    StopVerdict check(OptionalLong own) {
+    StopVerdict check(OptionalLong own, Set<String> notes) {
         Set<String> explained = explained();
         Set<String> accepted = new TreeSet<>(explained);
         accepted.addAll(report.accepted());
+        accepted.addAll(notes);
         StopVerdict each = judge.mayStopEach(accepted);
         StopVerdict ofOwn =
                 own.isPresent() ? judge.mayStop(own.getAsLong(), Set.of(), accepted) : each;
@@ -110,17 +111,13 @@ record StopCheck(Judge judge, Map<Long, String> headings, CheckReport report) {
                             found.remedy());
         }
         if (!decisive) {
-            // People restart a server because they have changed its files, so a change needs no
-            // advice.
+            // A changed file is the reason for the restart, so it needs no advice. Nor does what
+            // the stop excuses.
+            boolean advises =
+                    !found.is(FindingKind.RESTART_DIFFERS) && found.severity() != Severity.UNKNOWN;
             under.add(
-                    found.saying(
-                                    found.text(),
-                                    found.is(FindingKind.RESTART_DIFFERS)
-                                                    || found.is(FindingKind.RESTART_UNKNOWN)
-                                            ? ""
-                                            : found.remedy())
-                            .as(Severity.WARNING));
-        } else if (found.stop() == StopRule.UNKNOWN) {
+                    found.saying(found.text(), advises ? found.remedy() : "").as(Severity.WARNING));
+        } else if (StopVerdict.Answer.of(found) == StopVerdict.Answer.UNKNOWN) {
             under.add(found.as(Severity.UNKNOWN));
         } else if (judged.stop() == StopRule.ENDANGERS && !harmless) {
             under.add(found.as(Severity.BLOCKER));

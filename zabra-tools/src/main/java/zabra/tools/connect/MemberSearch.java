@@ -415,8 +415,14 @@ final class MemberSearch {
         Survey.askAll(
                 probes.values().stream()
                         .distinct()
-                        .filter(probe -> probe.serves() && probe.status().zxid() < leaderZxid)
+                        .filter(probe ->
+                                probe.status().serves()
+                                        && probe.status().zxid() < leaderZxid
+                                        && purpose != Purpose.OPERATIONS)
                         .toList(),
-                ServerProbe::zxid);
+                probe -> {
+                    probe.awaitZxid(leaderZxid);
+                    return probe;
+                });
     }
 }

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import zabra.admin.findings.Finding;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Call;
 import zabra.admin.operations.Operations;
@@ -23,6 +26,7 @@ import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.OwnFinding;
 import zabra.admin.reports.ServerFacts.Setting;
 import zabra.admin.survey.ClientAddresses;
+import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Counters;
 import zabra.admin.survey.MemberStatus.Mode;
@@ -40,6 +44,7 @@ import zabra.peer.access.StoredAccess;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.WordAnswer;
+import zabra.protocol.Zxid;
 
 /**
  * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
@@ -53,6 +58,8 @@ public final class ServerProbe {
 
     private static final String ZABRA = "-zabra-";
 
+    private static final int CATCH_UP_SECONDS = 3;
+    private static final long PAUSE_NANOS = 100_000_000L;
     private static final WordAnswer NONE = new WordAnswer("");
 
     private final ServerAddress target;
@@ -75,6 +82,7 @@ public final class ServerProbe {
     private Optional<ServerFacts> facts = Optional.empty();
     private OptionalLong clockAheadMillis = OptionalLong.empty();
     private OptionalLong toldId = OptionalLong.empty();
+    private Optional<Finding> lag = Optional.empty();
 
     private ServerProbe(ServerAddress target, Sockets sockets, int timeoutMillis) {
         this.timeoutMillis = timeoutMillis;
@@ -162,15 +170,15 @@ public final class ServerProbe {
                                         .call()
                                         .read(JsonReader.read(text(OwnWord.MYID.text())))
                                         .id());
-            } else {
+            } else if (!text.isEmpty()) {
                 take(
                         Operations.FACTS.call().read(JsonReader.read(text)),
                         System.currentTimeMillis());
             }
-        } catch (SocketTimeoutException e) {
-            noteLate();
         } catch (IOException e) {
-            // The facts stay empty.
+            if (!refusesFacts && (isZabra() || e instanceof SocketTimeoutException)) {
+                noteLate();
+            }
         }
     }
 
@@ -368,6 +376,25 @@ public final class ServerProbe {
         }
     }
 
+    /** A follower may be some transactions behind, but must soon reach where the leader was. */
+    void awaitZxid(long ofLeader) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CATCH_UP_SECONDS);
+        while (EnsembleStatus.behind(zxid().orElse(zxid), ofLeader) > 0) {
+            if (System.nanoTime() - deadline >= 0) {
+                lag =
+                        Optional.of(
+                                Findings.lags(
+                                        "after %d s it has not reached transaction %s of the leader, only %s"
+                                                .formatted(
+                                                        CATCH_UP_SECONDS,
+                                                        Zxid.toString(ofLeader),
+                                                        Zxid.toString(zxid))));
+                return;
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
     /** Why the connection failed; empty if the server answered. */
     public String connectError() {
         return connectError;
@@ -407,7 +434,7 @@ public final class ServerProbe {
                 version,
                 connectError,
                 obstacle,
-                facts.or(() -> fromWords(sid)));
+                facts.or(() -> fromWords(sid)).map(told -> lag.map(told::with).orElse(told)));
     }
 
     /** The few facts that ZooKeeper's words tell. */

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import zabra.admin.findings.FindingKind;
 import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Obstacle;
@@ -152,16 +151,10 @@ public final class ChangeRunner {
         return after;
     }
 
-    /** A voter that leaves is lost to the others as after a stop. */
     private static List<String> warnings(MembershipChange change, EnsembleStatus status) {
         List<String> lines =
                 new ArrayList<>(EnsembleMessages.warnings(change.present(), change.next()));
-        Judge judge = Judge.of(status);
-        change.present().voters().stream()
-                .filter(sid -> !change.next().isVoter(sid))
-                .flatMap(sid -> judge.mayStop(sid).findings().stream())
-                .filter(found -> found.is(FindingKind.ENSEMBLE_FAILOVER))
-                .forEach(risk -> lines.add(risk.text() + " See zabra status."));
+        Judge.of(status).dangerOf(change.next()).ifPresent(risk -> lines.add(risk.sentences()));
         return lines;
     }
 

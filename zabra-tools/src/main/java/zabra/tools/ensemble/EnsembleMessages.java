@@ -2,15 +2,13 @@ package zabra.tools.ensemble;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
-import zabra.admin.findings.StopRule;
 import zabra.admin.survey.ClientAddresses;
 import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.MemberStatus;
-import zabra.admin.verdict.Judge;
+import zabra.admin.verdict.Assessment;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.PeerAddress;
@@ -30,85 +28,56 @@ final class EnsembleMessages {
                     + " servers use TLS, give a server's zoo.cfg instead of its data directory."
                     + " Otherwise name all servers with --server.";
 
+    /** The findings that say whether writes are possible now, or after the next failure. */
+    private static final FindingKind[] ALARMS = {
+        FindingKind.ENSEMBLE_NO_QUORUM,
+        FindingKind.ENSEMBLE_STALLED,
+        FindingKind.ENSEMBLE_QUORUM_UNKNOWN,
+        FindingKind.ENSEMBLE_AT_RISK,
+        FindingKind.ENSEMBLE_FAILOVER,
+        FindingKind.ENSEMBLE_FRAGILE
+    };
+
     private EnsembleMessages() {}
 
     /** {@code 1, 2 and 3}. */
     static String list(List<Long> sids) {
-        return list(sids, "and");
-    }
 
-    private static String list(List<Long> sids, String last) {
         int end = sids.size() - 1;
         if (end < 1) {
             return sids.isEmpty() ? "none" : sids.getFirst().toString();
         }
         return sids.subList(0, end).stream().map(String::valueOf).collect(Collectors.joining(", "))
-                + " "
-                + last
-                + " "
+                + " and "
                 + sids.get(end);
     }
 
-    private static String servers(List<Long> sids, String last) {
-        return (sids.size() == 1 ? "server " : "servers ") + list(sids, last);
+    /** Says whether the ensemble survives one more failure. */
+    static String outlook(EnsembleStatus status, Assessment verdict) {
+        return unseen(status)
+                .or(() ->
+                        verdict.first(ALARMS)
+                                .map(line -> (line.text() + " " + line.remedy()).strip()))
+                .orElseGet(() ->
+                        verdict.mayFail().isEmpty()
+                                ? "It is unknown whether the others go on if a server fails. See"
+                                        + " zabra status."
+                                : "Any server may fail: the others go on."
+                                        + (verdict.servers().stream()
+                                                        .allMatch(one -> one.stop().isYes())
+                                                ? ""
+                                                : " But not every server may stop: see zabra"
+                                                        + " status."));
     }
 
-    /** Says whether the ensemble survives one more failure. */
-    static String outlook(EnsembleStatus status, Judge judge) {
+    /** Empty if the command has seen all that the members' addresses show. */
+    private static Optional<String> unseen(EnsembleStatus status) {
         if (status.hasUnknownAddress()) {
-            return UNKNOWN_ADDRESS;
+            return Optional.of(UNKNOWN_ADDRESS);
         }
-        if (status.hasUnseenLeader()) {
-            return UNSEEN_LEADER;
-        }
-        if (status.isSilent()) {
-            return NO_ANSWER;
-        }
-        if (!judge.hasQuorum()
-                && judge.findings().stream()
-                        .noneMatch(one -> one.is(FindingKind.ENSEMBLE_NO_QUORUM))) {
-            return "It is unknown whether there is a quorum. Stop no server, and see zabra status.";
-        }
-        if (!judge.hasQuorum()) {
-            List<Long> down =
-                    status.missing().stream()
-                            .filter(sid ->
-                                    status.server(sid).filter(MemberStatus::hasAnswered).isEmpty())
-                            .toList();
-            return "Nobody can write: there is no leader with a quorum. "
-                    + (down.isEmpty()
-                            ? "zabra status says why."
-                            : "Start " + servers(down, "and") + ", or look into their logs.");
-        }
-        List<Finding> against = judge.mayStopEach(Set.of()).findings();
-        List<Long> needed =
-                against.stream()
-                        .filter(one ->
-                                one.stop() == StopRule.OUTAGE
-                                        || one.is(FindingKind.ENSEMBLE_AT_RISK))
-                        .flatMap(one -> one.servers().stream())
-                        .sorted()
-                        .toList();
-        if (needed.isEmpty()) {
-            return against.stream()
-                    .filter(one -> one.is(FindingKind.ENSEMBLE_FAILOVER))
-                    .findFirst()
-                    .map(risk -> risk.text() + " See zabra status.")
-                    .orElse(
-                            "Any server may fail: the others go on."
-                                    + (against.isEmpty()
-                                            ? ""
-                                            : " But stop none that serves: see zabra status."));
-        }
-        String risk =
-                needed.size() == 1
-                        ? "If server " + needed.getFirst() + " fails, nobody is served."
-                        : "If one of the servers "
-                                + list(needed, "or")
-                                + " fails, too few are left and nobody is served.";
-        return status.missing().isEmpty()
-                ? risk + " Three voters survive the loss of one."
-                : risk + " Bring back " + servers(status.missing(), "and") + " first.";
+        return status.hasUnseenLeader()
+                ? Optional.of(UNSEEN_LEADER)
+                : Optional.of(NO_ANSWER).filter(_ -> status.isSilent());
     }
 
     /** Warns if a change lowers fault tolerance, or leaves an even number of voters. */
@@ -185,20 +154,18 @@ final class EnsembleMessages {
 
     /** Why no quorum would be left. */
     static String noQuorum(EnsembleStatus status, MembershipChange change) {
-        if (status.hasUnknownAddress()) {
-            return UNKNOWN_ADDRESS;
-        }
-        if (status.hasUnseenLeader()) {
-            return UNSEEN_LEADER;
-        }
-        if (status.isSilent()) {
-            return NO_ANSWER;
-        }
         List<Long> away = status.missing().stream().filter(change.next()::isVoter).toList();
-        return "This would leave no working quorum: of the "
-                + count(change.next().voters().size())
-                + " afterwards, too few follow the leader."
-                + (away.isEmpty() ? "" : " Bring back " + servers(away, "and") + " first");
+        return unseen(status)
+                .orElse(
+                        "This would leave no working quorum: of the "
+                                + count(change.next().voters().size())
+                                + " afterwards, too few follow the leader."
+                                + (away.isEmpty()
+                                        ? ""
+                                        : " Bring back "
+                                                + (away.size() == 1 ? "server " : "servers ")
+                                                + list(away)
+                                                + " first"));
     }
 
     /** Why the servers refused, and what to do. */

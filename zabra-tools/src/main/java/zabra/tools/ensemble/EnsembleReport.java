@@ -3,8 +3,10 @@ package zabra.tools.ensemble;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.MemberStatus;
+import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.Judge;
 import zabra.json.JsonObject;
 import zabra.tools.text.Table;
@@ -14,18 +16,19 @@ public final class EnsembleReport {
     private static final List<String> TITLES =
             List.of("SERVER", "CLIENTS AT", "ROLE", "VERSION", "STATE");
 
-    private final Judge judge;
+    private final Assessment verdict;
     private final EnsembleStatus status;
 
     public EnsembleReport(EnsembleStatus asked) {
-        judge = Judge.of(asked);
+        Judge judge = Judge.of(asked);
+        verdict = Assessment.of(judge, Set.of());
         status =
                 new EnsembleStatus(
                         asked.membership(), judge.servers(), asked.leaderZxid(), asked.unseen());
     }
 
     public boolean hasQuorum() {
-        return judge.hasQuorum();
+        return verdict.quorum();
     }
 
     /** Prints the table. */
@@ -48,7 +51,7 @@ public final class EnsembleReport {
                             + status.unseen()
                             + ". Name them in --server, too.");
         }
-        out.println(EnsembleMessages.outlook(status, judge));
+        out.println(EnsembleMessages.outlook(status, verdict));
     }
 
     private String role(MemberStatus server) {
@@ -62,11 +65,11 @@ public final class EnsembleReport {
     public JsonObject json() {
         return new JsonObject()
                 .put("version", Long.toHexString(status.membership().version()))
-                .put("quorum", judge.hasQuorum() || status.hasUnseenLeader())
-                .put("survivesOneFailure", judge.failures().orElse(0) > 0)
+                .put("quorum", verdict.quorum())
+                .put("survivesOneFailure", verdict.mayFail().orElse(0) > 0)
                 .put("servers", status.servers().stream().map(this::json))
                 .put("unseen", status.unseen())
-                .put("outlook", EnsembleMessages.outlook(status, judge));
+                .put("outlook", EnsembleMessages.outlook(status, verdict));
     }
 
     private JsonObject json(MemberStatus server) {
@@ -78,6 +81,8 @@ public final class EnsembleReport {
                 .put("behind", status.behind(server).orElse(0L))
                 .put("version", server.version())
                 .put("problem", server.connectError())
-                .put("mayStop", judge.mayStop(server.sid()).answer().word());
+                .put(
+                        "mayStop",
+                        verdict.servers().get(status.servers().indexOf(server)).stop().mayStop());
     }
 }

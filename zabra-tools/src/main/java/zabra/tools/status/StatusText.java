@@ -2,7 +2,6 @@ package zabra.tools.status;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.StopVerdict;
@@ -21,7 +20,10 @@ public final class StatusText {
             Severity severity = Severity.of(finding.severity());
             String about = finding.about().isEmpty() ? "" : finding.about() + ": ";
             String id = severity == Severity.OK ? "" : " [" + finding.id() + "]";
-            lines.add(line(label(finding), about + finding.text() + id));
+            lines.add(
+                    line(
+                            finding.accepted() ? "accepted" : severity.label(),
+                            about + finding.text() + id));
             if (!finding.remedy().isEmpty() && !finding.accepted()) {
                 lines.add(line("", "-> " + finding.remedy()));
             }
@@ -55,19 +57,10 @@ public final class StatusText {
                         .noneMatch(stop.stopFindings()::contains)) {
             return stop.mayStop() + " " + stop.stopFindings();
         }
-        boolean outage =
-                stop.mayStop().equals(StopVerdict.Answer.YES.word())
-                        && !stop.stopFindings().isEmpty();
-        return stop.mayStop() + (outage ? ", with an outage" : "");
-    }
-
-    private static String label(Assessment.Line finding) {
-        if (finding.accepted()) {
-            return "accepted";
+        if (stop.isYes() && !stop.stopFindings().isEmpty()) {
+            return "yes, with an outage";
         }
-        return Severity.of(finding.severity()) == Severity.BLOCKER
-                ? finding.severity().toUpperCase(Locale.ROOT)
-                : finding.severity();
+        return stop.mayStop() + stop.excused().map(_ -> ", by roles").orElse("");
     }
 
     private static String line(String label, String text) {

@@ -98,8 +98,26 @@ class EnsembleCheckTest {
 
     private void migrate(int... sids) {
         for (int sid : sids) {
-            servers.get(sid).is(sid, ZABRA, sid == 2 ? "leader" : "follower", 0x100000005L);
+            servers.get(sid)
+                    .is(sid, ZABRA, sid == 2 ? "leader" : "follower", 0x100000005L)
+                    .says("safe", "");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "safe is not executed because it is not in the whitelist., server-details-unknown",
+        "{\"sid\":, server-late"
+    })
+    void factsThatAreHiddenOrCutOffGiveNoYes(String answer, String id) throws IOException {
+        migrate(1, 2, 3);
+        servers.get(3).says("safe", answer);
+        try (AdminClient client = client(Purpose.CHECK)) {
+            CheckReport report = new CheckReport();
+            new EnsembleCheck(Optional.empty(), false, false).check(client.search(), report);
+            assertThat(print(report)).isOne();
+        }
+        assertThat(out.toString()).contains("--accept=" + id);
     }
 
     @Test
@@ -118,7 +136,9 @@ class EnsembleCheckTest {
         assertThat(check()).isZero();
         assertThat(json)
                 .contains("migration-done", "All 3 servers run Zabra, so the migration is done.");
-        assertThat(out.toString()).isEqualTo("No blocking problems.\n");
+        assertThat(out.toString())
+                .contains("only its role counts")
+                .endsWith("No blocking problems.\n");
     }
 
     @Test
@@ -143,7 +163,8 @@ class EnsembleCheckTest {
 
     @Test
     void aTrialOnACopyIsNoMigration() throws IOException {
-        assertThat(check(servers.get(1).is(1, ZABRA, "standalone", 5).address())).isZero();
+        assertThat(check(servers.get(1).is(1, ZABRA, "standalone", 5).says("safe", "").address()))
+                .isZero();
         assertThat(out.toString()).doesNotContain("the migration");
     }
 
@@ -154,6 +175,7 @@ class EnsembleCheckTest {
         assertThat(out.toString())
                 .contains("BLOCKING  It lags behind")
                 .contains("0x100000005 of the leader, only 0x100000002");
+        assertThat(status()).contains("[server-lags]");
     }
 
     @Test
@@ -403,15 +425,17 @@ server.3=c:1:2
         assertThat(status()).startsWith("No quorum.").contains("says: cut off.");
     }
 
-    private String status() throws IOException {
+    private AdminClient client(Purpose purpose) throws IOException {
         List<InetSocketAddress> given =
                 servers.values().stream()
                         .map(server -> ConnectString.parse(server.address()).servers().getFirst())
                         .toList();
-        try (AdminClient client =
-                new AdminClient(
-                        Endpoints.of(given, ClientSettings.read(null, null).connector()),
-                        Purpose.STATUS)) {
+        return new AdminClient(
+                Endpoints.of(given, ClientSettings.read(null, null).connector()), purpose);
+    }
+
+    private String status() throws IOException {
+        try (AdminClient client = client(Purpose.STATUS)) {
             FoundMembers found = client.search();
             return StatusText.of(Assessment.of(found.members(), found.servers(), Set.of()));
         }

@@ -30,6 +30,7 @@ final class GeneratedEnsemble {
         SLOW_DISK,
         FAILING_DISK,
         FAILING_RESTART,
+        UNKNOWN_RESTART,
         TAKES_NO_CONNECTION,
         CLOSED_CLIENT_PORT,
         ZOOKEEPER
@@ -44,6 +45,7 @@ final class GeneratedEnsemble {
     private final Random random;
     private final List<ServerFacts.Link> links = new ArrayList<>();
     private final int zones;
+    private final int connections;
     private final long writeAgeMillis;
 
     GeneratedEnsemble(long seed) {
@@ -76,6 +78,7 @@ final class GeneratedEnsemble {
                 }
             }
         }
+        connections = random.nextInt(8) == 0 ? 55 : 1;
     }
 
     private Membership members(int voters, int observers) {
@@ -137,7 +140,10 @@ final class GeneratedEnsemble {
             case SLOW_DISK -> told(sid, FindingKind.SERVER_DISK_SLOW);
             case FAILING_DISK -> told(sid, FindingKind.SERVER_DISK_FAILS);
             case FAILING_RESTART -> told(sid, FindingKind.RESTART_FAILS);
-            case NONE, SEARCHING -> told(sid, FindingKind.RESTART);
+            case UNKNOWN_RESTART -> told(sid, FindingKind.RESTART_UNKNOWN);
+            case SEARCHING ->
+                    told(sid, sid % 2 == 0 ? FindingKind.RESTART : FindingKind.RESTART_FAILS);
+            case NONE -> told(sid, FindingKind.RESTART);
         };
     }
 
@@ -181,7 +187,10 @@ final class GeneratedEnsemble {
                         sid == leader ? links : List.of(),
                         heard.filter(_ -> sid == leader),
                         Optional.of(0L),
-                        ""),
+                        "",
+                        Optional.of(
+                                new ServerFacts.Connections(
+                                        connections, 1000, 60, List.of(connections)))),
                 List.of(ServerFacts.OwnFinding.of(own.found("Planted."))),
                 true,
                 List.of());

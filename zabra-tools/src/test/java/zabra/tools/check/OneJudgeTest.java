@@ -58,7 +58,9 @@ final class OneJudgeTest {
                         "ensemble-failover",
                         "ensemble-link",
                         "ensemble-fragile",
-                        "restart-fails");
+                        "restart-fails",
+                        "restart-unknown",
+                        "capacity-connections");
     }
 
     private void compare() throws IOException {
@@ -70,6 +72,7 @@ final class OneJudgeTest {
                                                 new EnsembleStatus(ensemble.members, answers, 5, 0))
                                         .json()
                                         .toString());
+        assertThat(listed.get("quorum")).isEqualTo(status.quorum());
         assertThat(listed.get("survivesOneFailure")).isEqualTo(status.mayFail().orElse(0) > 0);
         assertThat(
                         ((List<?>) listed.get("servers"))
@@ -148,7 +151,7 @@ final class OneJudgeTest {
     private boolean checkPasses(OptionalLong own) {
         CheckReport report = new CheckReport();
         new StopCheck(Judge.of(Optional.of(ensemble.members), answers), Map.of(), report)
-                .check(own);
+                .check(own, Set.of());
         return report.passed();
     }
 
@@ -173,7 +176,7 @@ final class OneJudgeTest {
                         self,
                         ensemble.members,
                         () -> readiness(self),
-                        sid -> answers.get((int) sid - 1),
+                        () -> answers,
                         new HealthPages(() -> false, Optional.empty()))
                 .await(() -> pauses.incrementAndGet() <= StopWait.UNKNOWN_ROUNDS);
         boolean waits = pauses.get() > StopWait.UNKNOWN_ROUNDS;

@@ -3,9 +3,11 @@ package zabra.tools.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -21,7 +23,7 @@ class EnsembleMessagesTest {
     }
 
     private static String outlook(EnsembleStatus status) {
-        return EnsembleMessages.outlook(status, Judge.of(status));
+        return EnsembleMessages.outlook(status, Assessment.of(Judge.of(status), Set.of()));
     }
 
     @Test
@@ -30,8 +32,8 @@ class EnsembleMessagesTest {
         assertThat(outlook(three)).isEqualTo("Any server may fail: the others go on.");
         assertThat(outlook(without(three, 7))).startsWith("Any server may fail");
         assertThat(outlook(without(three, 3)))
-                .startsWith("If one of the servers 1 or 2 fails")
-                .endsWith("Bring back server 3 first.");
+                .startsWith("All writes stop if one of the servers 1 or 2 fails")
+                .contains("Bring back server 3");
         assertThat(outlook(without(three, 2, 3))).startsWith("It is unknown");
         assertThat(
                         outlook(
@@ -39,12 +41,12 @@ class EnsembleMessagesTest {
                                         without(three, 2, 3, 7),
                                         FakeEnsemble.server(1, Mode.SEARCHING, 0))))
                 .startsWith("Nobody can write")
-                .contains("Start servers 2 and 3");
+                .contains("Servers 2, 3 and 7 do not answer");
         assertThat(outlook(FakeEnsemble.healthy(FakeEnsemble.members(2))))
-                .startsWith("If one of the servers 1 or 2 fails")
-                .endsWith("Three voters survive the loss of one.");
+                .contains("while one of the servers 1 or 2 is down")
+                .endsWith("Three survive the loss of one.");
         assertThat(outlook(FakeEnsemble.healthy(FakeEnsemble.members(1))))
-                .startsWith("If server 1 fails, nobody is served.");
+                .contains("Nobody is served while server 1 is down.");
     }
 
     @Test

@@ -28,7 +28,7 @@ final class StatusTextTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        new Assessment.Stop("unknown", List.of(REASON)));
+                        new Assessment.Stop("unknown", List.of(REASON), Optional.empty()));
         return StatusText.of(
                 new Assessment(
                         severity,

@@ -51,8 +51,9 @@ export function MemberCard({ member, server, confirmed }) {
 }
 
 /** @param {Member} member */
-function mayStop({ mayStop: answer, stopFindings }) {
-  if (answer === "yes") return stopFindings.length === 0 ? "May stop now" : "May stop now, with an outage";
+function mayStop({ mayStop: answer, stopFindings, excused }) {
+  if (answer === "yes" && stopFindings.length > 0) return "May stop now, with an outage";
+  if (answer === "yes") return excused ? "May stop now, by roles" : "May stop now";
   return answer === "no" ? "Must not stop now" : "Unknown whether it may stop";
 }
 

@@ -14,7 +14,7 @@ import zabra.server.telemetry.status.CapacityWarning;
  * @param limit 0 if it could not be measured, which counts as full
  */
 public record Usage(CapacityKind kind, String subject, long used, long limit) {
-    static final double WARNING_SHARE = 0.8;
+    public static final double WARNING_SHARE = 0.8;
 
     /** Reports have so many subjects of each kind. */
     static final int LISTED_MAX = 5;

@@ -15,6 +15,7 @@ import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
 import zabra.admin.reports.ServerFacts.OwnFinding;
 import zabra.admin.verdict.Findings;
+import zabra.network.client.ClientListener;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.PortMode;
 import zabra.peer.Peer;
@@ -26,6 +27,7 @@ import zabra.server.data.ServerStorage;
 import zabra.server.run.DamageStats;
 import zabra.server.run.SharedRead;
 import zabra.server.selfcheck.capacity.CapacityKind;
+import zabra.server.selfcheck.capacity.Usage;
 import zabra.server.selfcheck.forecast.Forecast;
 import zabra.server.selfcheck.metrics.LiveServerStatus;
 import zabra.server.telemetry.events.ServerEvents;
@@ -58,6 +60,7 @@ public final class OwnFacts {
     private final Clock clock;
     private final Forecast forecast;
     private final Certificates certificates;
+    private final Supplier<ServerFacts.Connections> connections;
     private final LastBackup lastBackup;
     private final SharedRead<Seen> disk;
     private final SharedRead<Measured> tree;
@@ -70,7 +73,14 @@ public final class OwnFacts {
             ServerStorage disks,
             Forecast forecast,
             Certificates certificates,
+            ClientListener listener,
             Clock clock) {
+        connections =
+                () ->
+                        ServerFacts.Connections.of(
+                                listener.connectionsByAddress(),
+                                listener.connectionsMax(),
+                                listener.connectionsOfAddressMax());
         this.certificates = certificates;
         this.forecast = forecast;
         this.config = config;
@@ -127,9 +137,19 @@ public final class OwnFacts {
 
     /** The facts are incomplete if the disk or the tree takes longer than the timeout. */
     public ServerFacts get(long timeoutMillis) {
+        return get(timeoutMillis, () -> forecast.refresh(timeoutMillis));
+    }
+
+    /** The same with the last evidence for links and restarts, which the forecast keeps recent. */
+    public ServerFacts withoutNewEvidence() {
+        return get(Forecast.HANGING_MILLIS, () -> {});
+    }
+
+    private ServerFacts get(long timeoutMillis, Runnable renewEvidence) {
         var reading = disk.within(timeoutMillis);
         var measuring = tree.within(timeoutMillis);
-        forecast.refresh(timeoutMillis);
+        renewEvidence.run();
+        ServerFacts.Connections open = connections.get();
         Optional<Measured> ofTree = measuring.join();
         Optional<Seen> seen = reading.join();
         List<Finding> found = troubles();
@@ -138,6 +158,9 @@ public final class OwnFacts {
                 .filter(one -> !diskWaits || one.severity() != Finding.Severity.OK)
                 .forEach(found::add);
         ofTree.ifPresent(known -> found.addAll(limits(known.capacity)));
+        // A near limit on connections is a warning only if a stop would exceed it. It is not fine
+        // either.
+        found.removeIf(one -> one.is(FindingKind.CAPACITY) && open.share() >= Usage.WARNING_SHARE);
         seen.ifPresent(known -> found.addAll(known.findings));
         ofTree.ifPresent(
                 known -> found.add(OpenTree.check(config.get(), known.rootAcl, peer.access())));
@@ -162,7 +185,8 @@ public final class OwnFacts {
                         forecast.links(),
                         forecast.followers(),
                         Optional.of(logWaitMillis()),
-                        config.get().ensemble().map(own -> own.self().toString()).orElse("")),
+                        config.get().ensemble().map(own -> own.self().toString()).orElse(""),
+                        Optional.of(open)),
                 found.stream().map(OwnFinding::of).toList(),
                 seen.isPresent() && ofTree.isPresent(),
                 config.get().monitor().accepted().stream()

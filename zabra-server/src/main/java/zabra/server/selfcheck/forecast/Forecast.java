@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts;
-import zabra.admin.verdict.Findings;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.Peer;
 import zabra.peer.port.Clock;
@@ -143,8 +142,9 @@ public final class Forecast implements AutoCloseable {
                         restart.last(ServerFacts.EVIDENCE_MILLIS_MAX)
                                 .orElseGet(() ->
                                         List.of(
-                                                Findings.restartUnknown(
-                                                        "the check has not finished",
+                                                FindingKind.SERVER_LATE.found(
+                                                        "It has not finished the test of its next"
+                                                                + " restart.",
                                                         FindingKind.RESTART_UNKNOWN.advice()))));
         long waiting = write.runningMillis();
         String problem =

@@ -1,6 +1,7 @@
 package zabra.server.selfcheck.forecast;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -30,6 +31,7 @@ import zabra.server.config.StartFiles;
 import zabra.server.data.ServerStorage;
 import zabra.server.run.StartException;
 import zabra.server.serving.ports.ServerLogins;
+import zabra.server.serving.start.JvmFiles;
 import zabra.server.serving.start.NeededPort;
 import zabra.server.serving.start.PresentSettings;
 import zabra.server.serving.start.StartTrial;
@@ -69,6 +71,7 @@ public final class NextStart {
     private final Map<Path, String> environment;
 
     private final List<Path> program;
+    private final List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
 
     /** A failed login may lock an account, so the same files and keys are seldom tried again. */
     private List<Object> triedLogins;
@@ -120,17 +123,12 @@ public final class NextStart {
                         "Take that back, or move the files while the server is stopped.");
             }
             return fails(
-                    "its configuration is refused: " + place(e),
+                    "its configuration is refused: " + e.place(),
                     "Correct the file. zabra server --check zoo.cfg on its machine shows the whole"
                             + " error.");
         } catch (IOException | StorageException e) {
             return fails(FailureText.of(e), FindingKind.RESTART_FAILS.advice());
         }
-    }
-
-    /** Strangers may see a finding, and a wrong line may have a password. */
-    private static String place(ConfigException e) {
-        return e.problems().getFirst().replaceFirst("(?s)(=|: unknown key).*", "");
     }
 
     private static List<Finding> fails(String why, String remedy) {
@@ -177,6 +175,12 @@ public final class NextStart {
                         (logins().containsKey(file) ? live : changed).add("the logins in " + file));
         changed.removeAll(live);
         found.addAll(differences(live, changed));
+        if (changedEnvironment().isEmpty()) {
+            StartTrial.refuse(
+                    JvmFiles.problems(flags, System.getenv()).stream()
+                            .map(JvmFiles.Problem::text)
+                            .findFirst());
+        }
         processChange()
                 .ifPresent(what ->
                         found.add(
@@ -193,7 +197,17 @@ public final class NextStart {
         return new StartTrial(next, _ -> {})
                 .replace(Step.VOLUMES, this::checkDirectories)
                 .replace(Step.CERTIFICATES, config -> certificates.check(config.tlsPorts()))
+                .replace(Step.VOTERS, this::checkVoters)
                 .without(Step.LOOPBACK);
+    }
+
+    /** The other servers run with the present voters, so only a change needs a question. */
+    private void checkVoters(ServerConfig next) throws IOException {
+        if (!next.ensemble()
+                .map(own -> own.membership().voters())
+                .equals(status.member().map(own -> own.membership().voters()))) {
+            StartTrial.checkVoters(next, present.get().tls(), certificates);
+        }
     }
 
     private Optional<Finding> checkData() throws IOException {
@@ -214,12 +228,12 @@ public final class NextStart {
 
     /** A new line may need a new flag, such as the JAAS file, which only the next process reads. */
     private Finding unknownIfFlagsChanged(ConfigException refusal) throws ConfigException {
-        String place = place(refusal);
+
         if (changedEnvironment().isEmpty() || refusal.kind() != ConfigException.Kind.SETTING) {
             throw refusal;
         }
         return Findings.restartUnknown(
-                "its configuration is refused with the old JVM flags: " + place,
+                "its configuration is refused with the old JVM flags: " + refusal.place(),
                 "Run zabra server --check zoo.cfg on its machine, which reads the new flags.");
     }
 
@@ -249,8 +263,8 @@ public final class NextStart {
     }
 
     /**
-     * Fails if the changed files would prevent the next start. It leaves out the data and DNS, so
-     * that a reload works in an outage.
+     * Fails if the changed files would prevent the next start. It leaves out the data, DNS and the
+     * other servers, so that a reload works in an outage.
      *
      * @return the changes, with the server lines and the environment files
      */
@@ -261,7 +275,8 @@ public final class NextStart {
         try {
             boolean waits =
                     keys.stream().anyMatch(change -> change.state().equals(KeyChange.WAITING));
-            StartTrial trial = trial(next).without(Step.DIRECTORIES, Step.DATA, Step.LOG);
+            StartTrial trial =
+                    trial(next).without(Step.DIRECTORIES, Step.VOTERS, Step.DATA, Step.LOG);
             if (!waits) {
                 trial.without(
                         Step.CERTIFICATES,

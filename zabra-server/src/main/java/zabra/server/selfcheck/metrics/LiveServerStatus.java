@@ -71,6 +71,7 @@ public final class LiveServerStatus implements ServerStatus {
     private OpenConnections connections;
     private CapacityMonitor capacity;
     private Supplier<Map<String, Boolean>> hiddenFaults;
+    private Supplier<Map<String, String>> findings;
 
     private final CountSinceReset received =
             new CountSinceReset(() -> laneSum(LaneStats::received));
@@ -109,7 +110,9 @@ public final class LiveServerStatus implements ServerStatus {
             ClientListener listener,
             ClientPorts ports,
             CapacityMonitor capacity,
-            Supplier<Map<String, Boolean>> hiddenFaults) {
+            Supplier<Map<String, Boolean>> hiddenFaults,
+            Supplier<Map<String, String>> findings) {
+        this.findings = findings;
         this.hiddenFaults = hiddenFaults;
         this.capacity = capacity;
         this.loops = loops;
@@ -241,6 +244,11 @@ public final class LiveServerStatus implements ServerStatus {
     /** Whether each finding about the next failure is open, by its id. */
     Map<String, Boolean> hiddenFaults() {
         return hiddenFaults.get();
+    }
+
+    @Override
+    public Map<String, String> findings() {
+        return findings.get();
     }
 
     /** Kept for the admin server. */

@@ -1,22 +1,22 @@
 package zabra.server.serving.ports;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import zabra.admin.survey.ReportSource;
+import zabra.admin.survey.MemberStatus;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.EventLoops;
 import zabra.network.client.RecentClients;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpBindException;
 import zabra.network.http.HttpCall;
-import zabra.network.http.HttpClient;
 import zabra.network.http.HttpLimits;
 import zabra.network.http.HttpPage;
 import zabra.network.http.HttpPortOptions;
@@ -33,7 +33,6 @@ import zabra.server.config.AdminConfig;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.HttpConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.config.TlsConfig;
 import zabra.server.run.Fatal;
 import zabra.server.run.Loggers;
 import zabra.server.telemetry.status.QuorumStatus;
@@ -42,8 +41,6 @@ import zabra.server.views.admin.AdminPages;
 import zabra.server.views.health.HealthPages;
 import zabra.server.views.health.Liveness;
 import zabra.server.views.health.StopWait;
-import zabra.server.views.health.VoterFacts;
-import zabra.server.views.health.VoterLists;
 import zabra.server.views.health.VoterPages;
 import zabra.server.views.prometheus.PrometheusReport;
 
@@ -147,14 +144,6 @@ public final class HttpPorts implements AutoCloseable {
     /** Changes whether the ports that have TLS also accept plain text. */
     public void change(ServerConfig next) {
         present = next;
-    }
-
-    private HttpClient client() {
-        TlsConfig tls = present.tls();
-        return tls.readers()
-                .map(options ->
-                        HttpClient.secure(certificates.of(options), tls.pages().takesPlain()))
-                .orElseGet(HttpClient::plain);
     }
 
     private HttpServer server() {
@@ -273,39 +262,25 @@ public final class HttpPorts implements AutoCloseable {
     }
 
     /**
-     * Fails if another server runs with other voters, as {@link VoterLists} says. A server that has
-     * agreed with others on the members may just have missed a change.
-     *
-     * @throws IOException if one does
-     */
-    public void checkVoters(EnsembleConfig ensemble) throws IOException {
-        if (healthPort > 0 && !ensemble.observer() && ensemble.membership().version() == 0) {
-            Membership configured = ensemble.membership();
-            VoterLists.check(
-                    configured,
-                    ensemble.reconfiguration(),
-                    new VoterPages(ensemble.sid(), configured, healthPort, client()));
-        }
-    }
-
-    /**
      * Returns when a voter that was asked to stop may do so, as {@link StopWait} says; at once if
      * it has not begun to run.
      *
      * @param pause waits a moment; false if the server has waited long enough
      */
     public void awaitOtherVoters(
-            EnsembleConfig ensemble, ReportSource members, BooleanSupplier pause) {
+            EnsembleConfig ensemble,
+            Function<QuorumStatus, List<MemberStatus>> members,
+            BooleanSupplier pause) {
         if (status != null) {
             QuorumStatus own = status.member().orElseThrow();
             Membership now = own.membership();
-            VoterPages others = new VoterPages(ensemble.sid(), now, healthPort, client());
-            new StopWait(
+            VoterPages others =
+                    new VoterPages(
                             ensemble.sid(),
                             now,
-                            others::readiness,
-                            new VoterFacts(own, members)::ask,
-                            health)
+                            healthPort,
+                            VoterPages.client(present.tls(), certificates));
+            new StopWait(ensemble.sid(), now, others::readiness, () -> members.apply(own), health)
                     .await(pause);
         }
     }

@@ -3,14 +3,18 @@ package zabra.server.serving.scaling;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
+import zabra.admin.findings.Finding;
+import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.http.KubernetesApi;
 import zabra.peer.Peer;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.LiveMembership;
+import zabra.peer.ensemble.Reach;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.StatefulSetConfig;
 import zabra.server.run.Loggers;
@@ -26,13 +30,19 @@ public final class ScalingAdapter implements VoterScaling.Ensemble {
     private final QuorumStatus status;
     private final LiveMembership members;
     private final EnsemblePort port;
+    private final Supplier<Judge> judge;
 
     private ScalingAdapter(
-            Peer peer, QuorumStatus status, LiveMembership members, EnsemblePort port) {
+            Peer peer,
+            QuorumStatus status,
+            LiveMembership members,
+            EnsemblePort port,
+            Supplier<Judge> judge) {
         this.peer = peer;
         this.status = status;
         this.members = members;
         this.port = port;
+        this.judge = judge;
     }
 
     /** Empty if this server does not follow the replicas of a StatefulSet, or cannot. */
@@ -41,14 +51,16 @@ public final class ScalingAdapter implements VoterScaling.Ensemble {
             Peer peer,
             ServerStatus status,
             LiveMembership members,
-            EnsemblePort port) {
+            EnsemblePort port,
+            Supplier<Judge> judge) {
         StatefulSetConfig set = config.scaling().orElse(null);
         if (set == null || !set.example().isParticipant()) {
             return Optional.empty();
         }
         try {
             KubernetesApi api = KubernetesApi.ofThisPod(System.getenv());
-            var ensemble = new ScalingAdapter(peer, status.member().orElseThrow(), members, port);
+            var ensemble =
+                    new ScalingAdapter(peer, status.member().orElseThrow(), members, port, judge);
             return Optional.of(new VoterScaling(set, config.sid(), api, ensemble));
         } catch (IOException e) {
             LOG.warn("member.scaling has no effect: {}", e.getMessage());
@@ -88,7 +100,12 @@ public final class ScalingAdapter implements VoterScaling.Ensemble {
     }
 
     @Override
-    public Optional<String> probe(Member server) {
+    public Optional<String> dangerOf(Membership next) {
+        return judge.get().dangerOf(next).map(Finding::sentences);
+    }
+
+    @Override
+    public Reach probe(Member server) {
         return port.probe(server);
     }
 

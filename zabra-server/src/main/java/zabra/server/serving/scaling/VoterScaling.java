@@ -2,6 +2,7 @@ package zabra.server.serving.scaling;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -12,6 +13,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.network.http.KubernetesApi;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.ensemble.Reach;
 import zabra.server.config.StatefulSetConfig;
 import zabra.server.run.Loggers;
 
@@ -24,6 +26,12 @@ import zabra.server.run.Loggers;
 public final class VoterScaling implements AutoCloseable {
     private static final Logger LOG = Loggers.of(VoterScaling.class);
     private static final int PERIOD_MILLIS = 2_000;
+
+    /**
+     * The deleted pod ends in any case, and the others then need a quorum without its vote. So a
+     * removal waits only this often.
+     */
+    static final int DANGER_ROUNDS = 5;
 
     /** The ensemble, as this server knows it. */
     public interface Ensemble {
@@ -39,8 +47,11 @@ public final class VoterScaling implements AutoCloseable {
         /** The servers that follow this leader and have all its data. */
         Set<Long> following();
 
+        /** Why the judge doubts that these members could go on; empty if it does not. */
+        Optional<String> dangerOf(Membership next);
+
         /** See {@link EnsemblePort#probe}. */
-        Optional<String> probe(Member server);
+        Reach probe(Member server);
 
         /** See {@link EnsemblePort#announce}. */
         void announce(Member server);
@@ -56,6 +67,7 @@ public final class VoterScaling implements AutoCloseable {
     private final PeriodicTask timer = new PeriodicTask("zabra-scaling");
     private String problem = "";
     private String unreachable = "";
+    private int dangerRounds;
 
     /**
      * @param self the number of this server
@@ -84,8 +96,12 @@ public final class VoterScaling implements AutoCloseable {
                     .mapToObj(set::member)
                     .forEach(ensemble::announce);
             set.observers().forEach(ensemble::announce);
-            ScalingStep.next(set, replicas, present, ensemble.following())
-                    .filter(this::isReachable)
+            Optional<ScalingStep> next =
+                    ScalingStep.next(set, replicas, present, ensemble.following());
+            if (next.isEmpty()) {
+                dangerRounds = 0;
+            }
+            next.filter(step -> isReachable(step) && mayLeave(step, present))
                     .ifPresent(step -> {
                         LOG.info(
                                 "StatefulSet {} is to have {} replicas: {}",
@@ -100,19 +116,39 @@ public final class VoterScaling implements AutoCloseable {
     }
 
     private boolean isReachable(ScalingStep step) {
-        Optional<String> why =
-                step.joining().filter(Member::isParticipant).flatMap(ensemble::probe);
-        if (why.isPresent()
-                && !why.get().equals(EnsemblePort.PROBING)
-                && !why.get().equals(unreachable)) {
-            unreachable = why.get();
+        Reach reach =
+                step.joining()
+                        .filter(Member::isParticipant)
+                        .map(ensemble::probe)
+                        .orElse(Reach.CONNECTED);
+        if (reach.problem().filter(why -> !why.equals(unreachable)).isPresent()) {
+            unreachable = reach.problem().get();
             LOG.warn(
                     "Server {} follows, but does not become a voter until this leader can connect"
                             + " to it at {}",
                     step.joining().orElseThrow().sid(),
                     unreachable);
         }
-        return why.isEmpty();
+        return reach.connected();
+    }
+
+    /** A voter that does not serve helps nobody, so its removal never waits. */
+    private boolean mayLeave(ScalingStep step, Membership present) {
+        long sid = step.leaving();
+        if (!present.isVoter(sid) || (sid != self && !ensemble.following().contains(sid))) {
+            return true;
+        }
+        List<Member> others =
+                present.members().values().stream().filter(one -> one.sid() != sid).toList();
+        Optional<String> danger = ensemble.dangerOf(Membership.majority(present.version(), others));
+        if (danger.isPresent() && dangerRounds++ == 0) {
+            LOG.warn(
+                    "Server {} stays a voter for {} more seconds. {}",
+                    sid,
+                    DANGER_ROUNDS * PERIOD_MILLIS / 1000,
+                    danger.get());
+        }
+        return danger.isEmpty() || dangerRounds > DANGER_ROUNDS;
     }
 
     /** Logs a problem once, although each poll repeats it. */

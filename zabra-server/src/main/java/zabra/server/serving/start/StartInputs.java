@@ -38,22 +38,8 @@ public record StartInputs(ServerConfig config, ServerLogins logins, List<Member>
         }
     }
 
-    public static StartInputs read(
-            ServerConfig config,
-            DiskFactory disks,
-            Consumer<String> notes,
-            Consumer<String> warnings)
-            throws IOException {
-        ServerLogins logins = ServerLogins.read(config);
-        logins.describe(config, notes, warnings);
-        return new StartInputs(withoutLogins(config, disks, notes, warnings), logins);
-    }
-
-    /**
-     * The part of {@link #read} that asks no KDC. It returns the configuration with the stored
-     * members.
-     */
-    public static ServerConfig withoutLogins(
+    /** Checks the directory, and returns the configuration with the stored members. */
+    static ServerConfig withStoredMembers(
             ServerConfig config,
             DiskFactory disks,
             Consumer<String> notes,

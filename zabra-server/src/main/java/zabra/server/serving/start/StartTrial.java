@@ -7,18 +7,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import zabra.network.tls.Certificates;
+import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.TlsConfig;
 import zabra.server.data.DataVolumes;
+import zabra.server.data.DiskFactory;
 import zabra.server.data.MissingLog;
 import zabra.server.serving.ensemble.LoopbackPorts;
 import zabra.server.serving.ports.ServerLogins;
+import zabra.server.views.health.VoterLists;
+import zabra.server.views.health.VoterPages;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;
 
 /**
  * Says whether a server would start with a configuration. It changes no file, and opens no port.
- * {@code zabra server --check}, {@code zabra check}, the status and a reload all run these steps. A
- * caller that holds better evidence for a step, such as open files, replaces that step. One thread.
+ * The start itself, {@code zabra server --check}, {@code zabra check}, the status and a reload all
+ * run these steps. A caller that holds better evidence for a step, such as open files, replaces
+ * that step. One thread.
  */
 public final class StartTrial {
 
@@ -33,6 +41,11 @@ public final class StartTrial {
         LOGINS,
         /** The directory belongs to this server, and its stored members can be read. */
         MEMBERS,
+        /**
+         * No running server has a list of voters that differs too much. It asks the health ports.
+         */
+        VOTERS,
+
         /** No two servers of one machine need the same port. */
         SHARED_PORTS,
         /** It only warns, and may wait for DNS. */
@@ -60,24 +73,54 @@ public final class StartTrial {
     private Optional<ServerLogins> logins = Optional.empty();
 
     public StartTrial(ServerConfig configured, Consumer<String> warnings) {
+        this(configured, FileSystemDisk::new, warnings, warnings);
+    }
+
+    /**
+     * The steps of a real start. The start has its certificates, and locks its directories. It
+     * learns the results of the later steps when it opens its data and its ports.
+     */
+    public static StartTrial ofStart(
+            ServerConfig configured,
+            DiskFactory disks,
+            Certificates certificates,
+            Action lock,
+            Logger log) {
+        return new StartTrial(configured, disks, log::info, log::warn)
+                .without(Step.DIRECTORIES, Step.CERTIFICATES)
+                .replace(Step.VOLUMES, lock)
+                .replace(Step.VOTERS, next -> checkVoters(next, next.tls(), certificates))
+                .without(
+                        Step.SHARED_PORTS,
+                        Step.LOOPBACK,
+                        Step.PORTS,
+                        Step.ADDRESSES,
+                        Step.DATA,
+                        Step.LOG);
+    }
+
+    private StartTrial(
+            ServerConfig configured,
+            DiskFactory disks,
+            Consumer<String> notes,
+            Consumer<String> warnings) {
         config = configured;
         for (Step step : Step.values()) {
-            steps.put(step, action(step, warnings));
+            steps.put(step, action(step, disks, notes, warnings));
         }
     }
 
-    private Action action(Step step, Consumer<String> warnings) {
+    private Action action(
+            Step step, DiskFactory disks, Consumer<String> notes, Consumer<String> warnings) {
         return switch (step) {
             case RESTORE -> next -> next.dirs().refuseInterrupted();
             case DIRECTORIES -> next -> next.dirs().verify();
             case CERTIFICATES -> next -> StartInputs.certificates(next).close();
             case VOLUMES -> next -> DataVolumes.check(next.dirs(), warnings);
-            case LOGINS -> next -> readLogins(next, warnings);
+            case LOGINS -> next -> readLogins(next, notes, warnings);
             case MEMBERS ->
-                    next ->
-                            config =
-                                    StartInputs.withoutLogins(
-                                            next, FileSystemDisk::new, warnings, warnings);
+                    next -> config = StartInputs.withStoredMembers(next, disks, notes, warnings);
+            case VOTERS -> StartTrial::checkVoters;
             case SHARED_PORTS -> StartTrial::checkSharedPorts;
             case LOOPBACK ->
                     next -> next.ensemble().flatMap(LoopbackPorts::warning).ifPresent(warnings);
@@ -136,9 +179,35 @@ public final class StartTrial {
         }
     }
 
-    private void readLogins(ServerConfig next, Consumer<String> warnings) throws IOException {
+    private void readLogins(ServerConfig next, Consumer<String> notes, Consumer<String> warnings)
+            throws IOException {
         logins = Optional.of(ServerLogins.read(next));
-        logins.get().describe(next, warnings, warnings);
+        logins.get().describe(next, notes, warnings);
+    }
+
+    private static void checkVoters(ServerConfig next) throws IOException {
+        if (next.http().health().isListening()) {
+            try (Certificates certificates = StartInputs.certificates(next)) {
+                checkVoters(next, next.tls(), certificates);
+            }
+        }
+    }
+
+    /** A server that has agreed with others on the members may just have missed a change. */
+    public static void checkVoters(ServerConfig next, TlsConfig tls, Certificates certificates)
+            throws IOException {
+        int port = next.http().health().port();
+        EnsembleConfig own = next.ensemble().orElse(null);
+        if (own != null && port > 0 && !own.observer() && own.membership().version() == 0) {
+            VoterLists.check(
+                    own.membership(),
+                    own.reconfiguration(),
+                    new VoterPages(
+                            own.sid(),
+                            own.membership(),
+                            port,
+                            VoterPages.client(tls, certificates)));
+        }
     }
 
     private static void checkSharedPorts(ServerConfig next) throws IOException {

@@ -1,5 +1,6 @@
 package zabra.server.telemetry.status;
 
+import java.util.List;
 import java.util.Map;
 import zabra.peer.stats.Distribution;
 
@@ -137,6 +138,14 @@ public sealed interface Metric {
 
         public String plainKey() {
             return key.replaceAll("[\\p{Z}\\p{C}]", "_");
+        }
+    }
+
+    /** A series of value 1 for each set of labels. Only {@code /metrics} reports it. */
+    record Labelled(String name, List<Map<String, String>> series) implements Metric {
+        @Override
+        public void write(MetricList.Sink sink, String as) {
+            // Nothing.
         }
     }
 

@@ -132,6 +132,10 @@ public final class MetricTable<S> {
             add(Type.SUMMARY, s -> Metric.Percentiles.ofMicros(name, micros.apply(s)));
         }
 
+        public void labelled(Function<S, List<Map<String, String>>> series) {
+            add(Type.GAUGE, s -> new Metric.Labelled(name, series.apply(s)));
+        }
+
         public void histogram(String label, Function<S, Map<String, Distribution>> micros) {
             add(Type.HISTOGRAM, s -> new Metric.Histogram(name, meaning, label, micros.apply(s)));
         }

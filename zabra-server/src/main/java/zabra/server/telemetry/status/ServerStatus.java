@@ -157,6 +157,9 @@ public interface ServerStatus {
     /** The limits that are near: at most one of each kind, the fullest first. */
     List<CapacityWarning> capacityWarnings();
 
+    /** The severity of each open finding, by its id. Empty without a port for metrics. */
+    Map<String, String> findings();
+
     /** All further metrics, in report order. */
     List<Metric> metrics();
 

@@ -6,13 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
+import zabra.admin.findings.Finding;
 import zabra.admin.findings.StopRule;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Mode;
-import zabra.admin.survey.Survey;
 import zabra.admin.verdict.Judge;
 import zabra.admin.verdict.StopVerdict;
 import zabra.consensus.quorum.Membership;
@@ -39,7 +38,7 @@ public final class StopWait {
     private final long self;
     private final Membership members;
     private final Supplier<Map<Long, Readiness>> others;
-    private final LongFunction<MemberStatus> details;
+    private final Supplier<List<MemberStatus>> details;
     private final HealthPages pages;
     private int roundsWithoutReady;
     private int unknownRounds;
@@ -47,14 +46,14 @@ public final class StopWait {
     /**
      * @param self the number of this server, a voter
      * @param others what the other voters' health pages say
-     * @param details asks a voter that serves for its role and its facts
+     * @param details asks the members for their roles and their facts
      * @param pages this server's health pages
      */
     public StopWait(
             long self,
             Membership members,
             Supplier<Map<Long, Readiness>> others,
-            LongFunction<MemberStatus> details,
+            Supplier<List<MemberStatus>> details,
             HealthPages pages) {
         this.self = self;
         this.members = members;
@@ -74,10 +73,7 @@ public final class StopWait {
         while (true) {
             pages.leaving();
             Map<Long, Readiness> seen = others.get();
-            Map<Long, MemberStatus> told =
-                    Survey.askEach(
-                            members.voters().stream().filter(sid -> serves(sid, seen)).toList(),
-                            details::apply);
+            List<MemberStatus> told = details.get();
             Optional<String> obstacle = obstacle(seen, told);
             if (obstacle.isEmpty()) {
                 // Another voter may have been told meanwhile and count on this one. Each first says
@@ -104,14 +100,19 @@ public final class StopWait {
         }
     }
 
-    private boolean serves(long sid, Map<Long, Readiness> seen) {
-        return sid == self
-                || seen.get(sid) == Readiness.READY
-                || seen.get(sid) == Readiness.LEAVING;
+    /** A health page is newer than the facts, and also knows of a stop. */
+    private MemberStatus voter(long sid, Map<Long, Readiness> seen, List<MemberStatus> told) {
+        Readiness page = seen.getOrDefault(sid, Readiness.READY);
+        return page == Readiness.READY || page == Readiness.LEAVING
+                ? told.stream()
+                        .filter(one -> one.sid() == sid && one.hasAnswered())
+                        .findFirst()
+                        .orElse(MemberStatus.late(sid, ""))
+                : MemberStatus.of(sid, "", Mode.SEARCHING, "");
     }
 
     /** Empty if this server may stop. */
-    private Optional<String> obstacle(Map<Long, Readiness> seen, Map<Long, MemberStatus> told) {
+    private Optional<String> obstacle(Map<Long, Readiness> seen, List<MemberStatus> told) {
         if (!members.quorums().containsQuorum(seen.keySet())) {
             return Optional.empty(); // As with two voters: no wait can help.
         }
@@ -126,24 +127,13 @@ public final class StopWait {
         Set<Long> leaving = new TreeSet<>(seen.keySet());
         leaving.removeIf(sid -> sid < self || seen.get(sid) != Readiness.LEAVING);
         List<MemberStatus> voters =
-                members.voters().stream()
-                        .map(sid ->
-                                serves(sid, seen) && told.containsKey(sid)
-                                        ? told.get(sid)
-                                        : MemberStatus.of(sid, "", Mode.SEARCHING, ""))
-                        .toList();
+                members.voters().stream().map(sid -> voter(sid, seen, told)).toList();
         StopVerdict verdict =
                 Judge.of(Optional.of(members), voters).mayStop(self, leaving, Set.of());
-        return text(verdict, StopRule.ENDANGERS)
+        return verdict.first(StopRule.ENDANGERS)
                 .or(() ->
-                        text(verdict, StopRule.UNKNOWN)
-                                .filter(_ -> ++unknownRounds <= UNKNOWN_ROUNDS));
-    }
-
-    private static Optional<String> text(StopVerdict verdict, StopRule rule) {
-        return verdict.findings().stream()
-                .filter(found -> found.stop() == rule)
-                .findFirst()
-                .map(found -> found.text() + " " + found.remedy());
+                        verdict.first(StopRule.UNKNOWN)
+                                .filter(_ -> ++unknownRounds <= UNKNOWN_ROUNDS))
+                .map(Finding::sentences);
     }
 }

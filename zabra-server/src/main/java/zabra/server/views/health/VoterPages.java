@@ -9,7 +9,9 @@ import zabra.consensus.quorum.Membership;
 import zabra.network.client.SrvrClient;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpClient;
+import zabra.network.tls.Certificates;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.config.TlsConfig;
 
 /**
  * Asks the other voters for their health pages. Any thread.
@@ -20,6 +22,14 @@ import zabra.protocol.quorum.PeerAddress;
 public record VoterPages(long self, Membership membership, int port, HttpClient client) {
     /** Name resolution has no timeout of its own. */
     private static final int ANSWER_MILLIS = 4_000;
+
+    /** For the health pages of servers that have these settings. */
+    public static HttpClient client(TlsConfig tls, Certificates certificates) {
+        return tls.readers()
+                .map(options ->
+                        HttpClient.secure(certificates.of(options), tls.pages().takesPlain()))
+                .orElseGet(HttpClient::plain);
+    }
 
     /** Each voter's answer by server id; empty if it gave none. May block for seconds. */
     Map<Long, Optional<HttpAnswer>> ask(String path) {

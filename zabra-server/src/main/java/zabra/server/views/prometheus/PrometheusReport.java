@@ -47,6 +47,15 @@ public final class PrometheusReport implements MetricList.Sink {
                 .flag(s -> s.isServing() && !s.isReadOnly());
         TABLE.own("is_leader", "1 on the leader, else 0")
                 .flag(s -> s.member().flatMap(QuorumStatus::leader).isPresent());
+        TABLE.own(
+                        "finding",
+                        "1 for each open [finding](monitoring.md#metrics-and-alerts), with its `id`"
+                                + " and `severity`")
+                .labelled(s ->
+                        s.findings().entrySet().stream()
+                                .map(open ->
+                                        Map.of("id", open.getKey(), "severity", open.getValue()))
+                                .toList());
         TABLE.ifPresent(s -> ifKnown(s.dataDirBytes()))
                 .own("dirs_datadir_bytes", "the size of the snapshots' directory")
                 .gauge(Long::longValue);
@@ -192,6 +201,13 @@ public final class PrometheusReport implements MetricList.Sink {
                     metric(one, Labels.of("key", key));
                 }
             }
+            case Metric.Labelled(String name, List<Map<String, String>> series) ->
+                    series.forEach(each ->
+                            gauge(
+                                    name,
+                                    Labels.of(
+                                            List.copyOf(each.keySet()), List.copyOf(each.values())),
+                                    1));
             case Metric.Histogram histogram -> histogram(histogram);
         }
     }

@@ -24,6 +24,7 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.network.http.KubernetesApi;
+import zabra.peer.ensemble.Reach;
 import zabra.server.config.StatefulSetConfig;
 
 /** Against a server that answers as the API of Kubernetes does. */
@@ -155,6 +156,22 @@ class VoterScalingTest {
         }
     }
 
+    @Test
+    void aRemovalThatTheJudgeDoubtsWaitsForALimitedTime() {
+        try (VoterScaling scaling = new VoterScaling(SET, 1, api, ensemble)) {
+            spec = "\"replicas\":1";
+            ensemble.danger = Optional.of("A disk is slow.");
+            for (int round = 0; round < VoterScaling.DANGER_ROUNDS; round++) {
+                scaling.work();
+            }
+            assertThat(ensemble.proposed).isEmpty();
+
+            scaling.work();
+            scaling.work();
+            assertThat(ensemble.proposed).containsExactly("remove server 3", "remove server 2");
+        }
+    }
+
     private static final class FakeEnsemble implements VoterScaling.Ensemble {
         @Override
         public void announce(Member server) {}
@@ -164,11 +181,17 @@ class VoterScalingTest {
                 Membership.majority(7, List.of(SET.member(1), SET.member(2), SET.member(3)));
         private boolean leads = true;
         private boolean changes;
+        private Optional<String> danger = Optional.empty();
         private Optional<String> unreachable = Optional.empty();
 
         @Override
-        public Optional<String> probe(Member server) {
-            return unreachable;
+        public Reach probe(Member server) {
+            return unreachable.map(Reach::failed).orElse(Reach.CONNECTED);
+        }
+
+        @Override
+        public Optional<String> dangerOf(Membership next) {
+            return danger;
         }
 
         @Override

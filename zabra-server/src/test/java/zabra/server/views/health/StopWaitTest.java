@@ -24,6 +24,7 @@ final class StopWaitTest {
     private final HealthPages pages = new HealthPages(() -> false, Optional.empty());
     private final Deque<Map<Long, Readiness>> answers = new ArrayDeque<>();
     private int pauses;
+    private MemberStatus.Obstacle third = MemberStatus.Obstacle.NONE;
 
     /**
      * How often server 2 waits before it stops; the others answer this, the last answer for ever.
@@ -50,9 +51,7 @@ final class StopWaitTest {
                         2,
                         members,
                         this::answer,
-                        sid ->
-                                MemberStatus.of(
-                                        sid, "", sid == 2 ? Mode.LEADING : Mode.FOLLOWING, ""),
+                        () -> voters.stream().map(this::status).toList(),
                         pages)
                 .await(() -> {
                     assertThat(ready()).isEqualTo(HealthPages.LEAVING);
@@ -60,6 +59,17 @@ final class StopWaitTest {
                 });
         assertThat(ready()).isEqualTo(HealthPages.STOPPING);
         return pauses;
+    }
+
+    private MemberStatus status(long sid) {
+        return MemberStatus.of(sid, "", sid == 2 ? Mode.LEADING : Mode.FOLLOWING, "")
+                .with(sid == 3 ? third : MemberStatus.Obstacle.NONE);
+    }
+
+    @Test
+    void waitsBrieflyForLateFacts() {
+        third = MemberStatus.Obstacle.LATE;
+        assertThat(pauses(others(READY, READY))).isEqualTo(StopWait.UNKNOWN_ROUNDS);
     }
 
     private Map<Long, Readiness> answer() {

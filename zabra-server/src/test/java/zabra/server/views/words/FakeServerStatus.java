@@ -269,4 +269,9 @@ final class FakeServerStatus implements ServerStatus {
     public boolean refusesGrowth() {
         return false;
     }
+
+    @Override
+    public Map<String, String> findings() {
+        return Map.of("tls-off", "warning");
+    }
 }

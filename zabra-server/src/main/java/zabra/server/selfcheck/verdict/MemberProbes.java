@@ -1,4 +1,4 @@
-package zabra.server.console;
+package zabra.server.selfcheck.verdict;
 
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -17,9 +17,11 @@ import zabra.admin.survey.ClientAddresses;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Mode;
 import zabra.admin.survey.MemberStatus.Obstacle;
+import zabra.admin.survey.ReportSource;
 import zabra.admin.survey.Roster;
 import zabra.admin.survey.Roster.Sighting;
 import zabra.admin.survey.Survey;
+import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.SrvrClient;
@@ -27,8 +29,6 @@ import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
 import zabra.protocol.WordAnswer;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.server.administration.control.Caller;
-import zabra.server.administration.control.Dispatcher;
 import zabra.server.config.ServerConfig;
 import zabra.server.telemetry.status.QuorumStatus;
 import zabra.server.telemetry.status.ServerStatus;
@@ -36,10 +36,11 @@ import zabra.server.telemetry.status.ServerStatus;
 /**
  * Asks the members for their state: Zabra at its quorum port for its facts, and ZooKeeper and older
  * releases with {@code srvr}. As in the commands, {@link ClientAddresses} says where to ask, and
- * {@link Roster} says whose answer has come. It asks only while a page is open. Thread-safe.
+ * {@link Roster} says whose answer has come. The console, the metric of the findings, the wait
+ * before a stop and the scaling share it. Thread-safe.
  */
-final class MemberProbes {
-    /** Pages share an answer for this long. */
+public final class MemberProbes {
+    /** Callers share an answer for this long. */
     private static final long PERIOD_MILLIS = 250;
 
     /** A member that takes longer counts as late. Its question goes on until it fails. */
@@ -51,7 +52,7 @@ final class MemberProbes {
     /** The leader answers first, so that the time between two answers does not look like lag. */
     private static final long HEAD_START_MILLIS = 100;
 
-    /** One question to a member, and what a page shows while that question runs. */
+    /** One question to a member, and what a caller gets while that question runs. */
     private record Probe(
             long millis,
             CompletableFuture<Optional<Sighting>> answer,
@@ -62,7 +63,8 @@ final class MemberProbes {
     }
 
     private final ServerStatus status;
-    private final Dispatcher dispatcher;
+    private final ReportSource members;
+    private final long ownId;
     private final Clock clock;
     private final Supplier<SrvrClient> client;
     private final boolean securePort;
@@ -71,14 +73,16 @@ final class MemberProbes {
     /** The members whose last answer had facts. */
     private final Set<Long> withFacts = ConcurrentHashMap.newKeySet();
 
-    MemberProbes(
+    public MemberProbes(
             Supplier<ServerConfig> config,
             ServerStatus status,
-            Dispatcher dispatcher,
+            long ownId,
+            ReportSource members,
             Certificates certificates,
             Clock clock) {
         this.status = status;
-        this.dispatcher = dispatcher;
+        this.ownId = ownId;
+        this.members = members;
         this.clock = clock;
         this.securePort =
                 config.get().tls().securePort().isListening()
@@ -103,15 +107,22 @@ final class MemberProbes {
         return !host.isEmpty() && new PeerAddress(host, 1).isLoopback();
     }
 
-    /** The status of a standalone server. */
-    MemberStatus alone() {
-        return facts(dispatcher.ownId())
+    /** Judges the answers that have come after about a second. */
+    public Judge judge() {
+        Optional<QuorumStatus> member = status.member();
+        return Judge.of(
+                member.map(QuorumStatus::membership),
+                member.map(this::ask).orElseGet(() -> List.of(alone())));
+    }
+
+    private MemberStatus alone() {
+        return facts(ownId)
                 .map(facts -> MemberStatus.of(facts, "", clock.monotonicMillis()))
                 .orElseGet(() -> MemberStatus.late(0, ""));
     }
 
     /** The status of each member, after about a second at most. */
-    List<MemberStatus> ask(QuorumStatus quorum) {
+    public List<MemberStatus> ask(QuorumStatus quorum) {
         Membership all = quorum.membership();
         Member leader = all.members().get(quorum.leaderId());
         if (leader != null) {
@@ -157,10 +168,10 @@ final class MemberProbes {
         return Optional.of(new Sighting(OptionalLong.of(member.sid()), reported, seen));
     }
 
-    /** Empty if the member has no address at which the console can ask it. */
+    /** Empty if the member has no address at which this server can ask it. */
     private Optional<Sighting> probe(Member member, Membership all) {
         long sid = member.sid();
-        boolean isOwn = sid == dispatcher.ownId();
+        boolean isOwn = sid == ownId;
         boolean expected = withFacts.contains(sid) || isOwn;
         CompletableFuture<Optional<ServerFacts>> call = Survey.start(() -> facts(sid));
         if (!expected) {
@@ -197,15 +208,16 @@ final class MemberProbes {
         if (seen.isZooKeeper()) {
             withFacts.remove(sid);
         }
+        boolean hasFacts =
+                withFacts.contains(sid) || !(seen.isZooKeeper() || seen.version().isEmpty());
         return at(
                 member,
                 OptionalLong.empty(),
-                seen.hasAnswered() && withFacts.contains(sid) ? seen.with(Obstacle.LATE) : seen);
+                seen.hasAnswered() && hasFacts ? seen.with(Obstacle.LATE) : seen);
     }
 
     private Optional<ServerFacts> facts(long sid) {
-        Optional<ServerFacts> facts =
-                dispatcher.membersFor(Caller.MEMBER).ask(sid, Operations.FACTS.call()).report();
+        Optional<ServerFacts> facts = members.ask(sid, Operations.FACTS.call()).report();
         facts.ifPresent(_ -> withFacts.add(sid));
         return facts;
     }

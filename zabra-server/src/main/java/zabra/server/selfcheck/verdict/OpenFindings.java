@@ -1,0 +1,97 @@
+package zabra.server.selfcheck.verdict;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.reports.ServerFacts;
+import zabra.admin.survey.Evidence;
+import zabra.admin.survey.MemberStatus;
+import zabra.admin.verdict.Assessment;
+import zabra.admin.verdict.Findings;
+import zabra.admin.verdict.Judge;
+import zabra.network.timer.PeriodicTask;
+
+/**
+ * Keeps the findings that a server exports as a metric. Each server has its own findings. A leader
+ * and a standalone server add the findings that no server makes alone. A scrape only reads the last
+ * result. Thread-safe.
+ */
+public final class OpenFindings implements AutoCloseable {
+
+    private static final Duration TICK = Duration.ofSeconds(10);
+
+    /**
+     * A question for the facts renews each member's evidence. At this pace the question replaces
+     * the members' own renewal, and costs little.
+     */
+    private static final int TICKS_PER_SURVEY = 4;
+
+    private final Supplier<ServerFacts> own;
+    private final Supplier<Judge> ensemble;
+    private final PeriodicTask timer = new PeriodicTask("zabra-findings");
+    private List<Assessment.Line> shared = List.of();
+    private int ticksAsLeader;
+    private volatile Map<String, String> open = Map.of();
+
+    /**
+     * @param own this server's facts, without new evidence
+     * @param ensemble asks all members
+     */
+    public OpenFindings(Supplier<ServerFacts> own, Supplier<Judge> ensemble) {
+        this.own = own;
+        this.ensemble = ensemble;
+    }
+
+    public void start() {
+        timer.start(TICK, this::renew);
+    }
+
+    /** The severity of each finding that is neither ok nor accepted, by its id. */
+    public Map<String, String> get() {
+        return open;
+    }
+
+    void renew() {
+        ServerFacts facts = own.get();
+        MemberStatus self = MemberStatus.of(facts, "", -1);
+        if (!self.leads() && self.mode() != MemberStatus.Mode.ELSEWHERE) {
+            ticksAsLeader = 0;
+            shared = List.of();
+        } else if (ticksAsLeader++ % TICKS_PER_SURVEY == 0) {
+            shared = ofNoServer(ensemble.get());
+        }
+        Map<String, String> severities = new TreeMap<>();
+        Stream.concat(
+                        Assessment.of(Findings.ofItself(self), Set.copyOf(facts.accepted()))
+                                .findings()
+                                .stream(),
+                        shared.stream())
+                .filter(line -> !line.accepted() && Severity.of(line.severity()) != Severity.OK)
+                .forEach(line -> severities.putIfAbsent(line.id(), line.severity()));
+        open = severities;
+    }
+
+    private static List<Assessment.Line> ofNoServer(Judge judge) {
+        Set<String> exported =
+                judge.servers().stream()
+                        .filter(one -> one.evidence() == Evidence.TOLD)
+                        .flatMap(one -> Findings.ofItself(one).stream())
+                        .map(Finding::id)
+                        .collect(Collectors.toSet());
+        return Assessment.of(judge, Set.of()).findings().stream()
+                .filter(line -> !exported.contains(line.id()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+    }
+}

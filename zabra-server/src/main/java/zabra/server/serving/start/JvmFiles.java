@@ -1,0 +1,95 @@
+package zabra.server.serving.start;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import zabra.storage.FileSystemDisk;
+
+/**
+ * Tests the files without which a JVM with these flags does not start. A check cannot give such
+ * flags to its own JVM, because a running server uses the files. The server tests its own flags.
+ */
+public final class JvmFiles {
+
+    private static final Pattern AGENT =
+            Pattern.compile("(-javaagent|-agentpath):([^=]*)(?:=(.*))?");
+    private static final Pattern AGENT_YAML = Pattern.compile("(?:^|[=:])([^=:,]+\\.ya?ml)$");
+    private static final Pattern READ = Pattern.compile("(-XX:Flags|-XX:VMOptionsFile)=(.*)");
+    private static final Pattern LOG =
+            Pattern.compile("-Xlog(?:gc|:[^:]*):(?:file=)?\"?([^:\"]+).*");
+
+    /** The scripts create the directories that these variables name. */
+    private static final List<String> LOG_DIRECTORIES =
+            List.of("ZOO_LOG_DIR", "ZABRA_DEFAULT_LOG_DIR");
+
+    /**
+     * @param text names no option of an agent, which may be a password
+     * @param ofThisUser whether another user may not have this problem
+     */
+    public record Problem(String text, boolean ofThisUser) {}
+
+    private JvmFiles() {}
+
+    public static List<Problem> problems(List<String> flags, Map<String, String> environment) {
+        List<Problem> found = new ArrayList<>();
+        for (String flag : flags) {
+            Matcher agent = AGENT.matcher(flag);
+            Matcher read = READ.matcher(flag);
+            Matcher log = LOG.matcher(flag);
+            if (agent.matches()) {
+                checkReadable(agent.group(1), agent.group(2), found);
+                AGENT_YAML
+                        .matcher(String.valueOf(agent.group(3)))
+                        .results()
+                        .forEach(yaml -> checkReadable(agent.group(1), yaml.group(1), found));
+            } else if (read.matches()) {
+                checkReadable(read.group(1), read.group(2), found);
+            } else if (log.matches() && !isWritable(log.group(1), environment)) {
+                found.add(
+                        new Problem(
+                                flag
+                                        + ": user "
+                                        + System.getProperty("user.name")
+                                        + " cannot write "
+                                        + log.group(1)
+                                        + ".",
+                                true));
+            }
+        }
+        return found;
+    }
+
+    private static void checkReadable(String flag, String file, List<Problem> found) {
+        if (!Files.isReadable(Path.of(file))) {
+            found.add(
+                    new Problem(
+                            flag + ": cannot read " + file + ", so the server would not start.",
+                            false));
+        }
+    }
+
+    private static boolean isWritable(String output, Map<String, String> environment) {
+        if (output.matches("stdout|stderr|#\\d+")) {
+            return true;
+        }
+        Path file = Path.of(output).toAbsolutePath();
+        Path directory = file.resolveSibling("");
+        boolean isCreated =
+                LOG_DIRECTORIES.stream()
+                        .flatMap(name -> Stream.ofNullable(environment.get(name)))
+                        .anyMatch(name ->
+                                Path.of(name)
+                                        .toAbsolutePath()
+                                        .normalize()
+                                        .equals(directory.normalize()));
+        return Files.isWritable(file)
+                || (isCreated
+                        ? FileSystemDisk.isWritableOrCreatable(directory)
+                        : Files.isDirectory(directory) && Files.isWritable(directory));
+    }
+}
