@@ -10,14 +10,18 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
 
 /** Which alerts fire when, as Prometheus says: needs its {@code promtool} on the PATH. */
 @Tag("slow")
@@ -25,101 +29,127 @@ final class AlertsTest {
     private static final String RULES = "metrics: {rules: {enabled: true}}\n";
 
     /** Longer than any rule waits. */
-    private static final String LATE = "30m";
+    private static final String LATE = "65m";
 
     @TempDir Path directory;
 
-    /**
-     * The series are names of pods with the values of the metrics in {@link #test}; {@code -} for a
-     * series that is not there.
-     */
+    /** These findings describe a choice, or what a caller has seen. They page nobody. */
+    private static final String SILENT =
+            "sync-off backup-none ensemble-fragile server-alone ensemble-zone ensemble-versions"
+                + " ensemble-memory tree-open purge-off tls-off administrator-none disk-unguarded"
+                + " join-open reconfig-off ensemble-down ensemble-members-unknown"
+                + " ensemble-quorum-unknown ensemble-failover-unknown server-late server-unasked"
+                + " server-details-unknown backup-store-unknown backup-unknown"
+                + " ensemble-zone-unknown";
+
+    private static final String LEADS = "0 is_leader 1, 0 quorum_size 3, ";
+
+    /** A series has the number of its pod, then a metric with its value, or the id of a finding. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "1 | 0 | 0 1 0 - 0.3 0 |",
-                "1 | 0 | 0 0 0 - 0.3 0 | ZabraNoLeader ZabraServerNotServing",
-                "1 | 0 | | ZabraNoLeader",
-                "1 | 0 | 0 1 0 - 0.8 0 0.5 |",
-                "1 | 0 | 0 1 0 - 0.3 0 0.5 - 0 0 0 |",
-                "1 | 0 | 0 1 0 - 0.3 0 0.5 - 0 2 0 | ZabraDamagedFiles",
-                "1 | 0 | 0 1 0 - 0.3 0 0.5 - 1 0 1 | ZabraDamagedFiles ZabraDamageNotRepaired",
-                "1 | 0 | 0 1 0 - 0.3 0 0.5 - - - - 9000 | ZabraDiskHangs",
-                "1 | 0 | 0 1 0 - 0.3 0 0.5 - - - - - 0 |",
-                "1 | 0 | 0 1 0 - 0.3 0 0.5 - - - - - 1 | ZabraHiddenFault",
-                "1 | 0 | 0 1 0 - 0.6 0 0.9 | ZabraHeapNearlyFull",
-                "1 | 1 | 0 1 1 1 0.3 0, observer-0 1 0 1 0.3 0 |",
-                "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, 2 1 0 3 0.3 0 |",
-                "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0 | ZabraOneFailureFromDown",
-                "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, 2 0 0 3 0.3 0"
-                        + " | ZabraOneFailureFromDown ZabraServerNotServing",
-                "3 | 0 | 0 0 0 3 0.3 0, 1 0 0 3 0.3 0"
-                        + " | ZabraNoLeader ZabraOneFailureFromDown ZabraServerNotServing",
-                "3 | 1 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, 2 1 0 3 0.3 0, observer-0 1 0 3 0.3 0 |",
-                "3 | 1 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, observer-0 1 0 3 0.3 0"
-                        + " | ZabraOneFailureFromDown",
-                "3 | 1 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, 2 1 0 3 0.3 0, observer-0 0 0 3 0.3 0"
-                        + " | ZabraServerNotServing",
-                "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.8 0, 2 1 0 3 0.3 0 | ZabraHeapNearlyFull",
-                "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.9 1, 2 1 0 3 0.3 0"
-                        + " | ZabraHeapNearlyFull ZabraRefusesCreates",
+                "0 is_serving 1, 0 is_leader 0|",
+                "0 is_serving 0, 0 is_leader 0|ZabraNoLeader:critical",
+                "0 is_serving 1, 0 is_leader 0, 0 quorum_size 3|ZabraNoLeader:critical",
+                "0 up 0|ZabraNoLeader:critical",
+                LEADS + "observer-0 server-not-serving|ZabraServerNotServing:warning",
+                LEADS + "0 ensemble-at-risk|ZabraOneFailureFromDown:warning",
+                LEADS + "1 server-disk-slow, 1 fsync_running_ms 14000|ZabraDiskHangs:warning",
+                LEADS + "0 ensemble-stalled|ZabraRequestsFail:critical",
+                LEADS + "0 server-memory-full|ZabraRefusesCreates:critical",
+                LEADS + "1 restart-fails|ZabraHiddenFault:warning",
+                LEADS + "1 restart-unknown|ZabraRestartUntested:unknown",
+                LEADS + "0 backup-old|ZabraBackupBehind:warning",
+                LEADS + "0 backup-none|",
+                LEADS + "1 server-digest|ZabraDataDiffers:warning",
+                LEADS + "1 server-damaged, 1 damage_unrepaired 0|ZabraDamagedFiles:warning",
+                LEADS
+                        + "1 server-damaged, 1 damage_unrepaired 1|ZabraDamagedFiles:warning"
+                        + " ZabraDamageNotRepaired:warning",
+                LEADS
+                        + "1 set_aside_files 2, 1 damaged_snapshots_count"
+                        + " 0|ZabraDamagedFiles:warning",
+                LEADS
+                        + "1 capacity-tree-memory, 1 memory_stored_ratio"
+                        + " 0.81|ZabraTreeMemoryNearlyFull:warning",
+                LEADS
+                        + "1 capacity-tree-memory, 1 memory_stored_ratio"
+                        + " 0.9|ZabraTreeMemoryNearlyFull:warning ZabraHeapNearlyFull:warning",
+                LEADS + "1 connection_rejected 7|",
+                LEADS + "1 connection_rejected 0+1|ZabraRefusesConnections:warning",
+                LEADS
+                        + "1 snapshot_error_count 0+1, 1 snapshots_given_up_count"
+                        + " 0|ZabraSnapshotFails:warning",
             })
-    void firesWhereItShould(int voters, int observers, String series, String alerts)
-            throws Exception {
-        check(
-                RULES + "replicas: " + voters + "\nobservers: {replicas: " + observers + "}\n",
-                series,
-                alerts);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"3,", "90, ZabraBackupBehind", "-, ZabraBackupBehind"})
-    void firesIfTheBackupIsOldOrAbsent(String age, String alerts) throws Exception {
-        check(RULES + "replicas: 1\nbackup: {to: 's3://b'}\n", "0 1 0 - 0.3 0 0.1 " + age, alerts);
+    void firesWhereItShould(String series, String alerts) throws Exception {
+        check(RULES, file(List.of(firing(series, alerts))));
     }
 
     @Test
-    void eachCapacityAlertFiresAtEightyPercentAndEndsBelowIt() throws Exception {
-        List<String> alerts =
-                List.of(
-                        "znode_size ZabraZnodeNearlyTooLarge",
-                        "child_list ZabraChildListNearlyTooLong",
-                        "sequence_counter ZabraSequenceNearlyUsedUp",
-                        "session_ephemerals ZabraSessionHasManyEphemerals",
-                        "session_watches ZabraSessionHasManyWatches",
-                        "tenant_ephemerals ZabraTenantNearLimit",
-                        "tenant_watches ZabraTenantNearLimit",
-                        "watch_memory ZabraWatchMemoryNearlyFull",
-                        "tree_memory ZabraTreeMemoryNearlyFull",
-                        "disk ZabraDiskNearlyFull",
-                        "certificate ZabraCertificateExpiresSoon",
-                        "client_certificate ZabraClientCannotReconnect",
-                        "client_refused ZabraClientCannotReconnect");
-        ObjectNode file = capacityTest("disk", "0.79+0x100", null);
-        for (String line : alerts) {
-            String[] words = line.split(" ", -1);
-            ((ArrayNode) file.get("tests"))
-                    .add(capacityTest(words[0], "0.8+0x100", words[1]).at("/tests/0"))
-                    .add(capacityTest(words[0], "0.9+0x40 0.79+0x60", null).at("/tests/0"));
+    void aChartWithABackupAlsoMissesTheFirstOne() throws Exception {
+        check(
+                RULES + "backup: {to: 's3://b'}\n",
+                file(List.of(firing(LEADS + "0 backup-none", "ZabraBackupBehind:warning"))));
+    }
+
+    @Test
+    void eachFindingPagesWithItsOwnSeverityOrIsAChoice() throws Exception {
+        List<ObjectNode> tests = new ArrayList<>();
+        for (FindingKind kind : FindingKind.values()) {
+            if (kind.scope() == FindingKind.Scope.STATUS && kind.severity() != Severity.OK) {
+                String labels =
+                        "{id=\"%s\", severity=\"%s\"}".formatted(kind.id(), kind.severity().word());
+                tests.add(
+                        test(
+                                LEADS + "0 " + kind.id(),
+                                "id, severity",
+                                List.of(SILENT.split(" ", -1)).contains(kind.id())
+                                        ? List.of()
+                                        : List.of(labels)));
+            }
         }
-        check(RULES + "replicas: 1\n", file);
+        check(RULES, file(tests));
     }
 
-    private static ObjectNode capacityTest(String key, String values, String alert) {
-        ObjectNode file = test("0 1 0", alert);
-        ((ArrayNode) file.at("/tests/0/input_series"))
-                .addObject()
-                .put(
-                        "series",
-                        "capacity_used_ratio{namespace=\"default\", pod=\"zabra-0\", key=\""
-                                + key
-                                + "\"}")
-                .put("values", values);
-        return file;
+    /** Users have written silences for this label. */
+    @Test
+    void releasedAlertsKeepTheirKey() throws Exception {
+        check(
+                RULES,
+                file(
+                        List.of(
+                                test(
+                                        LEADS + "1 capacity-client-certificate",
+                                        "key",
+                                        List.of("{key=\"client_certificate\"}")),
+                                test(
+                                        LEADS + "1 restart-fails",
+                                        "key",
+                                        List.of("{key=\"restart_fails\"}")))));
     }
 
-    private void check(String values, String series, String alerts) throws Exception {
-        check(values, test(series, alerts));
+    @Test
+    void releasedAlertsKeepTheirNames() {
+        assertThat(
+                        Deploy.find(
+                                        Chart.render(Chart.NEW_CLUSTER, RULES),
+                                        "PrometheusRule",
+                                        "zabra")
+                                .findValuesAsText("alert"))
+                .containsAll(
+                        Stream.of(
+                                        """
+                                        NoLeader ServerNotServing OneFailureFromDown Elections SlowDisk DiskHangs
+                                        LeaderDiskTooSlow HeapNearlyFull BackupBehind ZnodeNearlyTooLarge
+                                        ChildListNearlyTooLong SequenceNearlyUsedUp SessionHasManyEphemerals
+                                        SessionHasManyWatches TenantNearLimit WatchMemoryNearlyFull
+                                        TreeMemoryNearlyFull DiskNearlyFull CertificateExpiresSoon
+                                        ClientCannotReconnect HiddenFault DamagedFiles DamageNotRepaired RefusesCreates\
+                                        """
+                                                .split("\\s+", -1))
+                                .map("Zabra"::concat)
+                                .toList());
     }
 
     private void check(String values, JsonNode tests) throws Exception {
@@ -141,50 +171,47 @@ final class AlertsTest {
         assertThat(run.waitFor()).as(out).isZero();
     }
 
-    private static ObjectNode test(String series, String alerts) {
-        ObjectNode file = Deploy.YAML.createObjectNode();
+    private static ObjectNode file(List<ObjectNode> tests) {
+        ObjectNode file = Deploy.YAML.createObjectNode().put("evaluation_interval", "1m");
         file.putArray("rule_files").add("rules.yaml");
-        file.put("evaluation_interval", "30s");
-        ObjectNode test = file.putArray("tests").addObject();
-        test.put("interval", "30s");
+        file.putArray("tests").addAll(tests);
+        return file;
+    }
+
+    private static ObjectNode firing(String series, String alerts) {
+        return test(
+                series,
+                "alertname, severity",
+                Stream.ofNullable(alerts)
+                        .flatMap(all -> Stream.of(all.split(" ", -1)))
+                        .map(alert ->
+                                alert.replaceFirst(
+                                        "(.*):(.*)", "{alertname=\"$1\", severity=\"$2\"}"))
+                        .toList());
+    }
+
+    /** Expects these values of these labels among the alerts that fire. */
+    private static ObjectNode test(String series, String labels, List<String> expected) {
+        ObjectNode test = Deploy.YAML.createObjectNode().put("interval", "1m");
         ArrayNode input = test.putArray("input_series");
-        List<String> metrics =
-                List.of(
-                        "is_serving",
-                        "is_leader",
-                        "quorum_size",
-                        "heap_in_use_ratio",
-                        "heap_refuses_growth",
-                        "memory_stored_ratio",
-                        "backup_age_seconds",
-                        "damaged_files",
-                        "set_aside_files",
-                        "damage_unrepaired",
-                        "fsync_running_ms",
-                        "hidden_fault");
-        for (String pod : series == null ? new String[0] : series.split(", ", -1)) {
-            String[] words = pod.split(" ", -1);
-            for (int i = 0; i < words.length - 1; i++) {
-                if (!words[i + 1].equals("-")) {
-                    input.addObject()
-                            .put(
-                                    "series",
-                                    metrics.get(i)
-                                            + "{namespace=\"default\", pod=\"zabra-"
-                                            + words[0]
-                                            + "\"}")
-                            .put("values", words[i + 1] + "+0x100");
-                }
-            }
+        for (String one : series.split(", ", -1)) {
+            String[] words = one.split(" ", -1);
+            String name =
+                    FindingKind.of(words[1])
+                            .map(kind ->
+                                    "finding{id=\"%s\", severity=\"%s\", "
+                                            .formatted(kind.id(), kind.severity().word()))
+                            .orElse(words[1] + "{");
+            input.addObject()
+                    .put("series", name + "namespace=\"default\", pod=\"zabra-" + words[0] + "\"}")
+                    .put("values", (words.length > 2 ? words[2] : "1") + "x70");
         }
         ObjectNode firing = test.putArray("promql_expr_test").addObject();
-        firing.put("expr", "group by (alertname) (ALERTS{alertstate=\"firing\"})");
+        firing.put("expr", "group by (" + labels + ") (ALERTS{alertstate=\"firing\"})");
         firing.put("eval_time", LATE);
-        ArrayNode expected = firing.putArray("exp_samples");
-        for (String alert : alerts == null ? new String[0] : alerts.split(" ", -1)) {
-            expected.addObject().put("labels", "{alertname=\"" + alert + "\"}").put("value", 1);
-        }
-        return file;
+        ArrayNode samples = firing.putArray("exp_samples");
+        expected.forEach(each -> samples.addObject().put("labels", each).put("value", 1));
+        return test;
     }
 
     private static Optional<Path> promtool() {

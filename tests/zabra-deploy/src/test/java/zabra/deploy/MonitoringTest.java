@@ -47,7 +47,13 @@ final class MonitoringTest {
                     "and",
                     "or",
                     "unless",
-                    "by");
+                    "by",
+                    "without",
+                    "ignoring",
+                    "instance",
+                    "pod",
+                    "id",
+                    "severity");
 
     private static final Pattern STRING = Pattern.compile("\"[^\"]*\"");
     private static final Pattern LABELS = Pattern.compile("\\{[^}]*\\}|\\[[^]]*]");
@@ -114,7 +120,9 @@ final class MonitoringTest {
             do {
                 assertThat(Instant.now()).as("it does not lead").isBefore(late);
                 page = page(server.metricsPort());
-            } while (!page.contains("\nis_leader 1.0\n"));
+            } while (!page.contains("\nis_leader 1.0\n")
+                    || !page.contains(
+                            "\nfinding{id=\"ensemble-fragile\",severity=\"warning\"} 1.0\n"));
             Set<String> names = new TreeSet<>();
             SAMPLE.matcher(page).results().forEach(found -> names.add(found.group(1)));
             return names;
@@ -191,7 +199,11 @@ final class MonitoringTest {
             assertThat(fields).isSubsetOf("alert", "expr", "for", "labels", "annotations");
             assertThat(rule.path("alert").asText()).matches("Zabra[A-Za-z]+");
             assertThat(rule.path("for").asText("0s")).matches("\\d+[smh]");
-            assertThat(rule.at("/labels/severity").asText()).isIn("warning", "critical");
+            assertThat(rule.at("/labels/severity").asText())
+                    .isIn(
+                            rule.path("expr").asText().matches("(max [^{]*)?finding\\{.*")
+                                    ? List.of("")
+                                    : List.of("warning", "critical"));
             assertThat(rule.at("/annotations/summary").asText()).endsWith(".");
             String expression = rule.path("expr").asText();
             assertThat(expression.chars().filter(c -> c == '(').count())
