@@ -472,9 +472,9 @@ public enum FindingKind {
             StopRule.UNKNOWN,
             "a member has not shown its findings. If it runs ZooKeeper or a release before 0.5.0, a"
                     + " stop [does not wait for them](status.md#may-a-server-stop)",
-            "Run zabra status zoo.cfg as the server's user, or ask as an administrator:"
-                    + " docs/rights.md. If the servers require a login, also log"
-                    + " in."),
+            "Run the command with zoo.cfg as the server's user, or ask as an administrator: the"
+                + " super user, or a user in load.administrators. If the servers require a login,"
+                + " also log in: docs/rights.md"),
     RESTART_UNKNOWN(
             "restart-unknown",
             Scope.STATUS,
