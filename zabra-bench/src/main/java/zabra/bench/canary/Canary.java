@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import zabra.bench.canary.Probe.Action;
 import zabra.client.SessionState;
-import zabra.client.session.SessionMachine;
 import zabra.protocol.ErrorCode;
 
 /**
@@ -235,7 +234,7 @@ public final class Canary {
             if (seat.place != null) {
                 seat.place.onDisconnected(reason);
             }
-            if (reason.contains(SessionMachine.MISPLACED_REPLY)) {
+            if (seat.session.takeMisplacedReply()) {
                 Answer.Origin origin = seat.session.end().origin();
                 tally.report(
                         new Event.Broken(

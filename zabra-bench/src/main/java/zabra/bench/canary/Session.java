@@ -36,6 +36,7 @@ final class Session {
     private final ClientSession inner;
     private final AtomicLong notified = new AtomicLong();
     private volatile ErrorCode closeCode = ErrorCode.CONNECTIONLOSS;
+    private long misplacedReplies;
 
     Session(Host host, ZabraClient client) {
         this.host = host;
@@ -130,6 +131,13 @@ final class Session {
         inner.driver()
                 .execute(
                         () -> inner.machine().end(SessionEvents.End.CLOSED, SessionMachine.CLOSED));
+    }
+
+    /** Whether a reply has come out of order since the last call. */
+    boolean takeMisplacedReply() {
+        long before = misplacedReplies;
+        misplacedReplies = inner.machine().misplacedReplies();
+        return misplacedReplies > before;
     }
 
     int timeoutMillis() {

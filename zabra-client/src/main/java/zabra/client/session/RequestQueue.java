@@ -3,6 +3,7 @@ package zabra.client.session;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import zabra.protocol.ErrorCode;
@@ -28,6 +29,7 @@ final class RequestQueue {
     private final ArrayDeque<Request> urgent = new ArrayDeque<>();
     private final ArrayDeque<Request> waiting = new ArrayDeque<>();
     private final ArrayDeque<Request> sent = new ArrayDeque<>();
+    private final AtomicLong misplacedReplies = new AtomicLong();
     private final Lease lease;
     private final SendWindow window;
     private long sentBytes;
@@ -98,12 +100,18 @@ final class RequestQueue {
         return xid;
     }
 
+    /** Any thread. */
+    long misplacedReplies() {
+        return misplacedReplies.get();
+    }
+
     /** Passes a reply to its request, and returns the operation. */
     OpCode answer(ReplyHeader header, JuteReader body, long now) {
         Request request = sent.peek();
         if (request == null || request.xid != header.xid()) {
+            misplacedReplies.incrementAndGet();
             throw new MarshallingException(
-                    SessionMachine.MISPLACED_REPLY
+                    "the reply to request "
                             + header.xid()
                             + " came for "
                             + (request == null ? "none" : request.xid));

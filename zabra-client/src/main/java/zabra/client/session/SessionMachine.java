@@ -30,9 +30,6 @@ public final class SessionMachine {
     /** The reason of a session that has expired. */
     public static final String EXPIRED = "the session has expired";
 
-    /** The reason of a disconnection contains this text if a reply came out of order. */
-    public static final String MISPLACED_REPLY = "the reply to request ";
-
     static final String AUTH_FAILED = "authentication failed";
     private static final long ALL = Long.MAX_VALUE;
 
@@ -337,6 +334,11 @@ public final class SessionMachine {
     /** Why the latest attempts to connect have failed; empty if none has. */
     public String connectProblems() {
         return dialer.problems();
+    }
+
+    /** How many connections have ended because a reply came out of order. Any thread. */
+    public long misplacedReplies() {
+        return requests.misplacedReplies();
     }
 
     public SessionKey key() {
