@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Converts records to JSON objects and back. Each component is a field of the same name. An empty
@@ -64,7 +65,7 @@ public final class JsonRecords {
      * missing text, list or map is empty. A number or a flag that may be missing must be an {@link
      * Optional}.
      *
-     * @throws IllegalArgumentException if another number or flag is missing
+     * @throws IllegalArgumentException if another number or flag is missing, or an enum is unknown
      */
     public static <R> R read(Class<R> type, Object json) {
         Map<?, ?> fields = json instanceof Map<?, ?> map ? map : Map.of();
@@ -100,6 +101,12 @@ public final class JsonRecords {
             return items.stream().map(value -> fromJson(name, item, value)).toList();
         }
 
+        if (type instanceof Class<?> kind && kind.isEnum()) {
+            return Stream.of(kind.getEnumConstants())
+                    .filter(constant -> constant.toString().equals(json))
+                    .findFirst()
+                    .orElseThrow(() -> invalid(name));
+        }
         return switch (type.getTypeName()) {
             case "java.lang.String" -> Objects.toString(json, "");
             case "boolean", "java.lang.Boolean" -> required(name, Boolean.class, json);
@@ -112,8 +119,12 @@ public final class JsonRecords {
 
     private static <T> T required(String name, Class<T> type, Object json) {
         if (!type.isInstance(json)) {
-            throw new IllegalArgumentException("the field " + name + " is missing or invalid");
+            throw invalid(name);
         }
         return type.cast(json);
+    }
+
+    private static IllegalArgumentException invalid(String name) {
+        return new IllegalArgumentException("the field " + name + " is missing or invalid");
     }
 }
