@@ -34,6 +34,7 @@ import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.server.ZabraServer;
 import zabra.tools.canary.CanaryRun;
+import zabra.tools.canary.StateDirectory;
 import zabra.tools.canary.StateFile;
 import zabra.tools.connect.Connector;
 
@@ -75,7 +76,11 @@ final class CanaryCommandTest {
     }
 
     private Run once(String option) {
-        return Run.of(line("--duration=1ms", option));
+        return Run.of(line("--duration=1ms", "--rate=200", option));
+    }
+
+    private Run once() {
+        return Run.of(line("--duration=1ms", "--rate=200"));
     }
 
     @Test
@@ -89,12 +94,13 @@ final class CanaryCommandTest {
                                 .parse(home.resolve("run.svg").toFile())
                                 .getDocumentElement()
                                 .getTextContent())
-                .contains(address(server), "No guarantee was broken.");
+                .contains(address(server), "Zabra ", "No guarantee was broken.");
 
         Map<?, ?> summary =
                 (Map<?, ?>) JsonReader.read(once("--json").out().lines().toList().getLast());
-        assertThat(List.of(summary.get("event"), summary.get("broken")))
-                .isEqualTo(List.of("summary", false));
+        assertThat(List.of(summary.get("event"), summary.get("broken"), summary.get("result")))
+                .isEqualTo(List.of("summary", false, "held"));
+        assertThat(summary.get("continuedFrom")).isNotNull();
         assertThat((List<?>) summary.get("lastWrites")).isNotEmpty();
         try (ZabraClient client = ZabraClient.to(address(server)).connect()) {
             assertThat(client.children("/").await().names())
@@ -103,27 +109,56 @@ final class CanaryCommandTest {
     }
 
     @Test
-    void aDeleteGetsAMessageAndNoAccusation() throws Exception {
-        assertThat(once("--rate=200").code()).isZero();
+    void aDeleteLeavesTheCheckIncompleteWithoutAnAccusation() throws Exception {
+        assertThat(once().code()).isZero();
         try (ZabraClient client = ZabraClient.to(address(server)).connect()) {
             client.deleteAll("/zabra-canary").await();
         }
-        Run run = once("--rate=200");
+        Run run = once();
         assertThat(run.out())
                 .contains("Somebody has deleted /zabra-canary/")
+                .containsPattern("incomplete +no acknowledged write is lost")
                 .doesNotContain("BROKEN");
-        assertThat(run.code()).isZero();
+        assertThat(run.code()).isOne();
     }
 
     @Test
     void aServerWithoutTheDataHasLostIt() throws Exception {
-        assertThat(once("--rate=200").code()).isZero();
+        assertThat(once().code()).isZero();
         server.close();
         server = startIn("empty");
         Run run = once("--json");
         assertThat(run.out())
                 .contains("\"event\":\"broken\"", "\"guarantee\":\"write-kept\",\"message\"");
         assertThat(run.code()).isEqualTo(3);
+
+        Run again = once("--chart=" + home.resolve("run.svg"));
+        assertThat(again.out()).contains("BROKEN: no acknowledged write is lost", "--anew");
+        assertThat(home.resolve("run.svg")).content().contains("have broken a guarantee");
+        assertThat(again.code()).isEqualTo(3);
+        assertThat(once("--anew").code()).isZero();
+    }
+
+    @Test
+    void aLostFileLeavesTheCheckIncomplete() throws Exception {
+        assertThat(once().code()).isZero();
+        Files.delete(home.resolve("state"));
+        server.close();
+        server = startIn("empty");
+        Run run = once();
+        assertThat(run.out()).contains("is gone.", "This run has no earlier write to check.");
+        assertThat(run.code()).isOne();
+    }
+
+    @Test
+    void otherNamesOfTheServersLeadToTheSameFile() throws Exception {
+        Connector plain = new Connector(Socket::new, false, Optional.empty());
+        assertThat(once().code()).isZero();
+        Path file = Files.move(home.resolve("state"), home.resolve("zabra-canary.json"));
+        List<String> other = List.of("localhost:" + server.clientPort());
+        try (StateFile found = new StateDirectory(home, "/zabra-canary", other).open(plain)) {
+            assertThat(found.path()).isEqualTo(file);
+        }
     }
 
     @Test
@@ -139,16 +174,17 @@ final class CanaryCommandTest {
 
     @Test
     void aRefusalThatLeavesAGuaranteeUncheckedFailsTheRun() throws Exception {
-        assertThat(once("--rate=200").code()).isZero();
+        assertThat(once().code()).isZero();
         try (ZabraClient client = ZabraClient.to(address(server)).connect()) {
             String znode = client.children("/zabra-canary").await().names().getFirst();
             client.setAcl("/zabra-canary/" + znode, WRITE_ONLY, ZabraClient.ANY_VERSION).await();
         }
         Run run = once("--chart=" + home.resolve("run.svg"));
-        assertThat(run.out()).contains("NOAUTH", "The check is incomplete: a server has refused");
+        assertThat(run.out())
+                .contains("NOAUTH", "could not check the guarantees that need a refused");
         assertThat(Files.readString(home.resolve("run.svg")))
                 .contains("The check is incomplete")
-                .doesNotContainPattern(">[^<>\n]{81}");
+                .doesNotContainPattern(">[^<>\n]{141}");
         assertThat(run.code()).isOne();
     }
 
@@ -159,8 +195,10 @@ final class CanaryCommandTest {
                 CanaryRun run =
                         CanaryRun.start(
                                 new Connector(Socket::new, false, Optional.empty()),
-                                StateFile.openIn(
-                                        home, "/c", List.of(address(server), address(other))),
+                                StateFile.open(
+                                        home.resolve("state"),
+                                        "/c",
+                                        List.of(address(server), address(other))),
                                 100,
                                 event -> {
                                     if (event instanceof Event.Broken broken) {
@@ -181,13 +219,14 @@ final class CanaryCommandTest {
                 new ProcessBuilder(
                                 Run.process(
                                         line(
+                                                "--rate=200",
                                                 "--metrics-port=" + port,
                                                 "--metrics-address=127.0.0.1")))
                         .redirectErrorStream(true)
                         .start();
         try (BufferedReader out = canary.inputReader()) {
             String up = "canary_up{place=\"" + address(server) + "\"} 1\n";
-            while (!metrics(port).contains(up)) {
+            while (!metrics(port).contains(up) || !metrics(port).contains("canary_incomplete 0")) {
                 assertThat(canary.waitFor(100, TimeUnit.MILLISECONDS)).isFalse();
             }
             assertThat(metrics(port)).contains("canary_broken_total{guarantee=\"write-kept\"} 0\n");

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ZabraClient;
 import zabra.json.JsonReader;
+import zabra.json.JsonRecords;
 import zabra.server.ZabraServer;
 import zabra.tools.canary.StateFile;
 
@@ -243,11 +244,11 @@ final class ReleasedFilesTest {
         copy("7d51370/canary", home.resolve("c"));
         Path file = home.resolve("c/zabra-canary.json");
         Object released = JsonReader.read(Files.readString(file));
-        // This writes the file again.
         try (StateFile opened = StateFile.open(file, "/zabra-canary", List.of("127.0.0.1:21301"))) {
             assertThat(opened.state().lastWrites()).hasSize(2);
+            assertThat(JsonReader.read(JsonRecords.write(opened.state()).toString()))
+                    .isEqualTo(released);
         }
-        assertThat(JsonReader.read(Files.readString(file))).isEqualTo(released);
     }
 
     @ParameterizedTest
@@ -255,7 +256,8 @@ final class ReleasedFilesTest {
     void theLastWritesOfItsCanaryAreChecked(String data, int code, String said) throws Exception {
         copy("7d51370/canary", home.resolve("c"));
         try (ZabraServer server = start(data)) {
-            String canary = "canary --duration=1ms --state ~/c/zabra-canary.json -s 127.0.0.1:";
+            String canary =
+                    "canary --duration=1ms --rate=200 --state ~/c/zabra-canary.json -s 127.0.0.1:";
             assertThat(run(code, canary + server.clientPort()).out())
                     .contains(said)
                     .doesNotContain("Somebody");

@@ -5,6 +5,7 @@ import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.simulator.application.Applications;
+import zabra.simulator.application.CanaryProcess;
 import zabra.simulator.application.SimulatedCanary;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
@@ -224,7 +225,7 @@ public final class Simulation {
                 new ArrayList<>(applications == null ? List.of() : applications.hosts());
         clients.forEach(client -> names.add(client.name()));
         if (canary != null) {
-            names.add(SimulatedCanary.HOST);
+            names.add(CanaryProcess.HOST);
         }
         return names;
     }

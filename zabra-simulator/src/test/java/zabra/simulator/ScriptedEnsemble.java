@@ -87,6 +87,12 @@ class ScriptedEnsemble extends TamperedLinks {
         return this;
     }
 
+    /** Ends the rules of the simulator, so that a test may plant a loss. */
+    ScriptedEnsemble judgingNothing() {
+        servers.checks().judgeNothing();
+        return this;
+    }
+
     /** Starts server 4, which follows the leader without a vote. */
     Machine addLearner() {
         Machine added = servers.addLearner();

@@ -52,7 +52,7 @@ final class FileWritesTest {
                     // They lock a file, append to one, or make one that must not exist yet.
                     "zabra.storage.DirectoryLock",
                     "zabra.server.telemetry.audit.SessionFile",
-                    "zabra.tools.canary.StateFile",
+                    "zabra.tools.canary.StateLock",
                     "zabra.tools.files.LogTool",
                     "zabra.tools.status.Bundle",
                     "zabra.tools.subtree.Export",

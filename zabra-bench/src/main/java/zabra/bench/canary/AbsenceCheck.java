@@ -9,8 +9,9 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 
 /**
- * Finds out why a write has not found the canary's znode. If a later write finds it, the servers
- * have different trees. Otherwise the parent tells: a delete raises its pzxid, and a loss does not.
+ * Finds out why a current request has not found the canary's znode. If a later write finds it, the
+ * servers have different trees. Otherwise the parent tells: a delete raises its pzxid, and a loss
+ * does not.
  */
 final class AbsenceCheck {
     /** How long a server that does not answer delays the result. */
@@ -66,15 +67,9 @@ final class AbsenceCheck {
         }
     }
 
-    /** Whether the answers so far allow a decision. */
-    boolean canDecide() {
-        return ancestor != null;
-    }
-
-    /** Decides with the answers that have come. */
+    /** Decides with the answers that have come. Without any, the next run decides. */
     void conclude() {
         if (ancestor == null) {
-            verdict.disturbed(absent, probes.znode + " is gone. The next run will find out why.");
             return;
         }
         if (absent.code() == ErrorCode.NONODE && ancestor.code() == ErrorCode.OK) {
@@ -88,9 +83,10 @@ final class AbsenceCheck {
                     ancestor);
         }
         verdict.disturbed(
+                Gap.EARLIER_WRITES,
                 absent,
                 "Somebody has deleted "
                         + probes.znode
-                        + ". The canary cannot check its earlier writes, and begins again.");
+                        + ", or the servers have lost it. The canary creates it again.");
     }
 }

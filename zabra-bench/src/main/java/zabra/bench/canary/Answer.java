@@ -115,7 +115,7 @@ record Answer(Probe probe, Origin origin, ErrorCode code, Content content, long 
             case EXISTS -> "its children last changed at zxid " + Zxid.toString(stat().pzxid());
             case LIST, TAKE ->
                     content.names().stream().sorted().limit(SHOWN_NAMES).toList().toString();
-            case CREATE, SYNC, RELEASE, CLOSE -> "done";
+            case CREATE, SYNC, RELEASE, BARRIER, MEMBERS, SIBLINGS, SIBLING, CLOSE -> "done";
         };
     }
 }

@@ -12,14 +12,19 @@ final class AwakeClock {
 
     private final Host host;
     private final long startMicros;
+    private final long firstStartMillis;
     private long elapsedMicros;
     private long pausedMicros;
     private long wallMillis;
 
-    AwakeClock(Host host) {
+    /** The time since the last run is a pause. */
+    AwakeClock(Host host, History.Span past) {
         this.host = host;
-        startMicros = host.nowMicros();
         wallMillis = host.wallMillis();
+        firstStartMillis = past.durationMillis() == 0 ? wallMillis : past.time();
+        elapsedMicros = 1_000 * Math.max(past.durationMillis(), wallMillis - firstStartMillis);
+        pausedMicros = elapsedMicros - 1_000 * (past.durationMillis() - past.pausedMillis());
+        startMicros = host.nowMicros() - elapsedMicros;
     }
 
     /**
@@ -42,13 +47,17 @@ final class AwakeClock {
         return elapsedMicros - pausedMicros;
     }
 
-    /** Since the start, with pauses. */
+    /** Since the first start, with pauses. */
     long elapsedMicros() {
         return elapsedMicros;
     }
 
-    long pausedMicros() {
-        return pausedMicros;
+    History.Span span(long resolutionMillis) {
+        return new History.Span(
+                firstStartMillis,
+                Math.max(1, elapsedMicros / 1_000),
+                pausedMicros / 1_000,
+                resolutionMillis);
     }
 
     long wallMillis() {

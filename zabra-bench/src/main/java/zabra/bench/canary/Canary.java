@@ -1,11 +1,13 @@
 package zabra.bench.canary;
 
-import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import zabra.bench.canary.Probe.Action;
 import zabra.client.SessionState;
@@ -24,10 +26,9 @@ public final class Canary {
     private static final int VISITS_PER_EXPIRY = 30;
 
     private static final long LOGIN_RETRY_MICROS = 5_000_000;
-    private static final long SHOWN_PAUSE_MICROS = 1_000_000;
 
-    /** The rest of the rate is for the peaks of rounds, and for opening and closing sessions. */
-    private static final double RATE_SHARE = 0.75;
+    /** So many requests may come early for a look, or when the writes stall. */
+    private static final int HASTY_REQUESTS = 5;
 
     /** If a server refuses the first write in this way, a longer run would not help. */
     private static final List<ErrorCode> LASTING =
@@ -46,9 +47,15 @@ public final class Canary {
      * @param run letters and digits that no earlier run with this znode has used
      * @param rate the most requests a second
      * @param remembered the last writes of the earlier run
+     * @param past what the earlier runs have seen
      */
     public record Plan(
-            List<String> servers, String znode, String run, double rate, List<Write> remembered) {}
+            List<String> servers,
+            String znode,
+            String run,
+            double rate,
+            List<Write> remembered,
+            History past) {}
 
     /** A session and its state. A visitor has no place. */
     private final class Seat {
@@ -57,9 +64,22 @@ public final class Canary {
         final Session session;
         long turn;
         long readyMicros;
+
+        /** When it has last sent a round, and a round of checks. */
+        long sentMicros;
+
+        long checkedMicros;
+
+        /** Whether a server has answered on this connection. */
+        boolean hasLooked;
+
         boolean isConnected;
         boolean isBusy;
         boolean isLeaving;
+
+        boolean isIdle() {
+            return isConnected && !isBusy && !isLeaving;
+        }
 
         Seat(Outages.@Nullable Place place) {
             this.place = place;
@@ -79,37 +99,36 @@ public final class Canary {
 
     private final Plan plan;
     private final Host host;
-    private final Consumer<Event> events;
-    private final AwakeClock clock;
-    private final Timeline timeline = new Timeline();
-    private final Verdict verdict = new Verdict();
     private final TreeMap<Integer, Seat> seats = new TreeMap<>();
-    private final ArrayDeque<Seat> ready = new ArrayDeque<>();
     private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
     private final Probes probes;
+    private final Observations seen;
+    private final AwakeClock clock;
     private final Outages outages;
-    private final Tally tally;
+    private final Pacer pacer;
     private Checker checker;
     private int opened;
     private long visits;
     private long pauses;
-    private long nextRoundMicros;
     private long shortestTimeoutMicros = Long.MAX_VALUE;
     private long longestTimeoutMicros;
     private boolean isTurnDue;
     private boolean hasWritten;
+    private boolean wantsProducts;
+    private boolean awaitsProducts;
     private boolean isStopped;
+    private boolean wasCurrentAtStop;
     private @Nullable String failure;
 
     public Canary(Plan plan, Host host, Consumer<Event> events) {
         this.plan = plan;
         this.host = host;
-        this.events = events;
-        clock = new AwakeClock(host);
         probes = new Probes(plan.znode(), plan.run());
-        outages = new Outages(plan.servers(), clock, timeline, events);
-        tally = new Tally(clock, timeline, events);
-        checker = new Checker(probes, verdict, seats.keySet(), plan.remembered());
+        seen = new Observations(plan, probes, host, events);
+        clock = seen.clock;
+        outages = seen.outages;
+        pacer = new Pacer(plan.rate(), clock);
+        checker = new Checker(probes, seen.verdict, seats.keySet(), plan.remembered());
     }
 
     public void start() {
@@ -121,9 +140,10 @@ public final class Canary {
     /** Closes the sessions. */
     public void stop() {
         if (!isStopped) {
+            wasCurrentAtStop = isCurrent();
             isStopped = true;
             checker.finish();
-            verdict.take().ifPresent(tally::report);
+            reportVerdict();
             seats.values().forEach(this::leave);
             endIfClosed();
         }
@@ -135,11 +155,31 @@ public final class Canary {
     }
 
     public Summary summary() {
-        return tally.summary(verdict, outages, checker);
+        return seen.summary(checker, isCurrent(), hasWritten && (wantsProducts || awaitsProducts));
     }
 
-    public Timeline timeline() {
-        return timeline;
+    /** What all runs have seen. */
+    public History history() {
+        return seen.history();
+    }
+
+    /** A canary that has never written may have a wrong address. Its outages must not stay. */
+    public History historyToKeep() {
+        boolean isReal = hasWritten || plan.past().hasBegun() || !plan.remembered().isEmpty();
+        return isReal ? history() : plan.past();
+    }
+
+    /** The newest last. */
+    public List<Write> lastWrites() {
+        return checker.lastWrites();
+    }
+
+    private boolean isCurrent() {
+        return isStopped
+                ? wasCurrentAtStop
+                : seats.values().stream()
+                        .anyMatch(seat ->
+                                seat.hasLooked && seat.place != null && !seat.place.isOut());
     }
 
     private void later(long delayMicros, Runnable task) {
@@ -156,10 +196,7 @@ public final class Canary {
 
     private void onPause(long micros) {
         pauses++;
-        if (micros >= SHOWN_PAUSE_MICROS) {
-            timeline.mark(Timeline.PAUSED, clock.elapsedMicros() - micros, clock.elapsedMicros());
-            events.accept(new Event.Paused(clock.wallMillis(), micros / 1_000));
-        }
+        seen.onPause(micros);
         if (micros >= shortestTimeoutMicros / 3) {
             // The pause may have cost the connections or the sessions, and no server is to blame.
             checker.onDisconnected();
@@ -195,6 +232,7 @@ public final class Canary {
     private void visit() {
         if (!isStopped) {
             open(null);
+            seen.voters.askAgain();
             later(VISIT_MICROS, this::visit);
         }
     }
@@ -203,7 +241,7 @@ public final class Canary {
         if (isStopped) {
             return;
         }
-        outages.onTick();
+        seen.onTick();
         for (Seat seat : seats.values()) {
             Outages.Place place = seat.place;
             if (place != null && !seat.isLeaving && place.onTick()) {
@@ -216,19 +254,36 @@ public final class Canary {
                                                 () -> place.announce(seat.isConnected ? "" : why)));
             }
         }
+        if (wantsProducts && !awaitsProducts) {
+            askProducts();
+        }
+        giveTurns();
         later(AwakeClock.TICK_MICROS, this::tick);
+    }
+
+    /** One question goes to all servers, so that their answers describe one moment. */
+    private void askProducts() {
+        wantsProducts = false;
+        awaitsProducts = true;
+        host.askProducts(
+                plan.servers(),
+                told ->
+                        later(
+                                0,
+                                () -> {
+                                    awaitsProducts = false;
+                                    seen.periods.onAnswers(told);
+                                }));
     }
 
     private void onState(Seat seat, SessionState state, String reason) {
         boolean wasConnected = seat.isConnected;
         seat.isConnected = state.isConnected();
+        seat.hasLooked = false;
         if (state.isFinal()) {
             onEnded(seat, state, reason);
         } else if (seat.isConnected) {
-            long timeoutMicros = 1_000L * seat.session.timeoutMillis();
-            shortestTimeoutMicros = Math.min(shortestTimeoutMicros, timeoutMicros);
-            longestTimeoutMicros = Math.max(longestTimeoutMicros, timeoutMicros);
-            enqueue(seat);
+            onConnected(seat);
         } else if (wasConnected && !seat.isLeaving) {
             checker.onDisconnected();
             if (seat.place != null) {
@@ -236,7 +291,7 @@ public final class Canary {
             }
             if (seat.session.takeMisplacedReply()) {
                 Answer.Origin origin = seat.session.end().origin();
-                tally.report(
+                seen.report(
                         new Event.Broken(
                                 origin.time(),
                                 Guarantee.SESSION_ORDER,
@@ -244,6 +299,20 @@ public final class Canary {
                                 List.of(origin.evidence(reason))));
             }
         }
+    }
+
+    private void onConnected(Seat seat) {
+        long timeoutMicros = 1_000L * seat.session.timeoutMillis();
+        shortestTimeoutMicros = Math.min(shortestTimeoutMicros, timeoutMicros);
+        longestTimeoutMicros = Math.max(longestTimeoutMicros, timeoutMicros);
+        pacer.onSessions(plan.servers().size() + 2, shortestTimeoutMicros);
+        if (seat.place != null && seat.place != outages.application) {
+            seen.voters.onSession(seat.place.name, seat.session.id());
+            // Only a restart changes the product, and a restart ends the connections.
+            wantsProducts = true;
+        }
+        seat.readyMicros = clock.awakeMicros();
+        giveTurns();
     }
 
     private void onEnded(Seat seat, SessionState state, String reason) {
@@ -276,23 +345,15 @@ public final class Canary {
         }
     }
 
-    private void enqueue(Seat seat) {
-        if (!seat.isBusy) {
-            seat.isBusy = true;
-            seat.readyMicros = clock.awakeMicros();
-            ready.add(seat);
-            giveTurns();
-        }
-    }
-
     private void giveTurns() {
-        while (!ready.isEmpty() && nextRoundMicros <= clock.awakeMicros()) {
-            giveTurn();
+        boolean hasSent = !isStopped;
+        while (hasSent) {
+            hasSent = sendChecks(false) || sendBeat();
         }
-        if (!ready.isEmpty() && !isTurnDue && !isStopped) {
+        if (pacer.microsToBeat() > 0 && !isTurnDue && !isStopped) {
             isTurnDue = true;
             later(
-                    nextRoundMicros - clock.awakeMicros(),
+                    pacer.microsToBeat(),
                     () -> {
                         isTurnDue = false;
                         giveTurns();
@@ -300,39 +361,79 @@ public final class Canary {
         }
     }
 
-    private void giveTurn() {
-        Seat seat = ready.remove();
-        seat.isBusy = seat.isConnected && !seat.isLeaving;
-        if (seat.isBusy) {
-            nextRoundMicros = Math.max(nextRoundMicros, clock.awakeMicros()) + micros(send(seat));
+    /**
+     * Lets the session check that has waited longest for it, if the rate allows that.
+     *
+     * @param followsWrite a server lags most right after a write, so a sync may then come early
+     */
+    private boolean sendChecks(boolean followsWrite) {
+        Seat seat = longestIdle(_ -> true, each -> each.checkedMicros);
+        if (seat == null) {
+            return false;
         }
-    }
-
-    /** A server lags most right after a write. So a sync may then take its turn one round early. */
-    private void hastenSync() {
-        Seat next = ready.peek();
-        if (next != null
-                && Checker.syncsAt(next.turn)
-                && nextRoundMicros - clock.awakeMicros() <= micros(Checker.REQUESTS_MAX)) {
-            giveTurn();
+        boolean isDue = seat.place == null || pacer.microsToBeat() <= 0;
+        boolean isEarly = followsWrite && Checker.syncsAt(seat.turn) && pacer.isAheadByAtMost(1);
+        if (!isEarly && !(isDue && pacer.isAheadByAtMost(0))) {
+            return false;
         }
+        Optional<Probe> question =
+                checker.isSteady() && seat.hasLooked
+                        ? seen.voters.plan(probes).or(seen.predecessors::plan)
+                        : Optional.empty();
+        if (mustLook(seat) || question.isPresent()) {
+            send(seat, question);
+        } else {
+            long turn = seat.place == null ? Checker.LOCK_TURN : seat.turn;
+            seat.turn++;
+            seat.checkedMicros = clock.awakeMicros();
+            send(seat, checker.begin(seat.number, turn));
+        }
+        return true;
     }
 
-    /** The time for so many requests. Each client also sends eight pings in a session timeout. */
-    private long micros(int requests) {
-        double pings = 8e6 * seats.size() / shortestTimeoutMicros;
-        return (long)
-                (1e6 * requests / Math.max(RATE_SHARE * plan.rate() - pings, plan.rate() / 4));
+    /** Lets the session write that has been silent longest, if a write is due. */
+    private boolean sendBeat() {
+        boolean mayHurry = pacer.isAheadByAtMost(HASTY_REQUESTS);
+        boolean isDue = pacer.microsToBeat() <= 0 || (mayHurry && pacer.isStalled());
+        Seat seat =
+                isDue && checker.isSteady()
+                        ? longestIdle(
+                                each -> each.place != null && (mayHurry || each.hasLooked),
+                                each -> each.sentMicros)
+                        : null;
+        if (seat != null) {
+            send(seat, Optional.empty());
+        }
+        return seat != null;
     }
 
-    /** Returns the number of requests. */
-    private int send(Seat seat) {
+    private @Nullable Seat longestIdle(Predicate<Seat> fits, ToLongFunction<Seat> since) {
+        return seats.values().stream()
+                .filter(fits.and(Seat::isIdle))
+                .min(Comparator.comparingLong(since))
+                .orElse(null);
+    }
+
+    private boolean mustLook(Seat seat) {
+        return !seat.hasLooked && checker.isSteady();
+    }
+
+    /** Sends a look if the connection is new, and otherwise a write with this request behind it. */
+    private void send(Seat seat, Optional<Probe> behind) {
+        send(
+                seat,
+                mustLook(seat)
+                        ? checker.beginLook(seat.number)
+                        : checker.beginWrite(seat.number, behind));
+    }
+
+    private void send(Seat seat, Checker.Round round) {
         Checker planner = checker;
-        Checker.Round round =
-                planner.begin(seat.number, seat.place == null ? Checker.LOCK_TURN : seat.turn);
-        long sentMicros = clock.awakeMicros();
         long pausesBefore = pauses;
-        seat.turn++;
+        long queuedMicros = clock.awakeMicros() - seat.readyMicros;
+        seat.isBusy = true;
+        seat.sentMicros = clock.awakeMicros();
+        pacer.onSent(round.probes().size(), seat.place != null);
         if (seat.place != null) {
             seat.place.onAttempt();
         }
@@ -343,22 +444,43 @@ public final class Canary {
                                 0,
                                 () -> {
                                     if (pauses == pausesBefore) {
-                                        tally.measure(answers.getFirst(), latencyMicros);
+                                        seen.tally.measure(answers.getFirst(), latencyMicros);
                                     }
-                                    measure(seat, round, answers, sentMicros);
-                                    if (planner == checker) {
-                                        judge(round, answers);
-                                    }
-                                    hastenSync();
-                                    goOn(seat);
+                                    onAnswers(seat, planner, round, answers, queuedMicros);
                                 }));
-        return round.probes().size();
     }
 
-    private void measure(Seat seat, Checker.Round round, List<Answer> answers, long sentMicros) {
-        tally.count(answers);
+    private void onAnswers(
+            Seat seat,
+            Checker planner,
+            Checker.Round round,
+            List<Answer> answers,
+            long queuedMicros) {
+        boolean hadWritten = hasWritten;
+        measure(seat, round, answers, queuedMicros);
+        if (planner == checker) {
+            judge(round, answers);
+        }
+        if (hasWritten && !hadWritten) {
+            host.save();
+        }
+        checker.newestWrite().ifPresent(host::remember);
+        if (!isStopped) {
+            sendChecks(true);
+        }
+        goOn(seat);
+    }
+
+    private void measure(Seat seat, Checker.Round round, List<Answer> answers, long queuedMicros) {
+        seen.tally.count(answers);
         long writes = answers.stream().filter(answer -> answer.succeeded(Action.SET)).count();
         hasWritten |= writes > 0;
+        if (answers.stream().noneMatch(Answer::isUnanswered)) {
+            seat.hasLooked = seat.isConnected;
+            if (seat.place != null) {
+                pacer.onReply();
+            }
+        }
         // If the znode is gone, the servers work, and the checker finds the reason.
         boolean isGone =
                 round.floor() != null
@@ -366,8 +488,9 @@ public final class Canary {
                                 .anyMatch(answer ->
                                         answer.action() == Action.SET
                                                 && answer.code() == ErrorCode.NONODE);
-        if ((writes > 0 || isGone) && seat.place != null && !seat.isLeaving) {
-            outages.onServed(seat.place, writes, sentMicros, sentMicros - seat.readyMicros);
+        boolean isServed = writes > 0 || isGone || Checker.hasPassedBarrier(answers);
+        if (isServed && seat.place != null && !seat.isLeaving) {
+            outages.onServed(seat.place, writes, seat.sentMicros, queuedMicros);
         }
         Checker.refusal(round, answers).ifPresent(this::onRefusal);
     }
@@ -379,13 +502,14 @@ public final class Canary {
                                 answer.origin().address(),
                                 answer.action().request,
                                 answer.action() == Action.CREATE
+                                                || answer.action() == Action.SIBLINGS
                                         ? answer.probe().path()
                                         : plan.znode(),
                                 answer.code());
         if (!hasWritten && LASTING.contains(answer.code())) {
             fail(message + advice(answer.code()));
         } else {
-            tally.refusal(message);
+            seen.report(seen.notice(Gap.REFUSED, message + "."));
         }
     }
 
@@ -402,26 +526,38 @@ public final class Canary {
     private void judge(Checker.Round round, List<Answer> answers) {
         if (seats.containsKey(round.session())) {
             checker.judge(round, answers, clock.awakeMicros());
-            verdict.take()
-                    .ifPresent(finding -> {
-                        tally.report(finding);
-                        checker = new Checker(probes, verdict, seats.keySet(), List.of());
-                    });
+            seen.voters.judge(answers.getLast());
+            reportVerdict();
+            // This finding is no reason to forget the last writes.
+            seen.predecessors.judge(answers.getFirst(), answers.getLast()).ifPresent(seen::report);
         }
         if (checker.isWornOut()) {
-            fail(plan.znode() + " has had too many writes. Start with a new state file");
+            fail(plan.znode() + " has had too many writes. Begin again with --anew");
         }
+    }
+
+    private void reportVerdict() {
+        seen.verdict
+                .take()
+                .ifPresent(finding -> {
+                    checker = new Checker(probes, seen.verdict, seats.keySet(), List.of());
+                    seen.report(finding);
+                });
     }
 
     private void goOn(Seat seat) {
         seat.isBusy = false;
-        if (seat.place != null || !checker.hasTicket(seat.number)) {
-            enqueue(seat);
-        } else if (!seat.isLeaving && ++visits % VISITS_PER_EXPIRY == 3) {
-            seat.isLeaving = true;
-            seat.session.abandon();
-        } else {
-            leave(seat);
+        seat.readyMicros = clock.awakeMicros();
+        if (seat.place == null && checker.hasTicket(seat.number)) {
+            if (!seat.isLeaving && ++visits % VISITS_PER_EXPIRY == 3) {
+                seat.isLeaving = true;
+                seat.session.abandon();
+                // A server may have failed to answer the last question.
+                wantsProducts = true;
+            } else {
+                leave(seat);
+            }
         }
+        giveTurns();
     }
 }

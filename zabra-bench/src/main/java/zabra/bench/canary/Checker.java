@@ -3,6 +3,7 @@ package zabra.bench.canary;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import zabra.bench.canary.Probe.Action;
 import zabra.protocol.ErrorCode;
@@ -27,9 +28,6 @@ final class Checker {
                     List.of(Action.GET, Action.SET),
                     List.of(Action.SET, Action.SET, Action.GET),
                     LOCK);
-
-    /** No round has more requests. */
-    static final int REQUESTS_MAX = 3;
 
     /** The turn at which a session works on the lock. */
     static final int LOCK_TURN = ROUNDS.indexOf(LOCK);
@@ -72,7 +70,31 @@ final class Checker {
 
     /** A session has only one round at a time. {@code turn} chooses among the kinds. */
     Round begin(int session, long turn) {
-        return new Round(session, plan(session, turn), values.newest(), ephemerals.due(), absence);
+        return round(session, plan(session, turn));
+    }
+
+    /** A single write, with a request of the caller behind it. The checker must be steady. */
+    Round beginWrite(int session, Optional<Probe> behind) {
+        return round(
+                session, Stream.concat(Stream.of(probes.of(Action.SET)), behind.stream()).toList());
+    }
+
+    /**
+     * The first round on a new connection. A write would raise the version, and could hide a loss
+     * from the next run. So this round changes nothing. The checker must be steady.
+     */
+    Round beginLook(int session) {
+        Probe barrier = probes.of(Action.BARRIER, Paths.child(probes.znode, "none"));
+        return round(session, List.of(barrier, probes.of(Action.GET)));
+    }
+
+    private Round round(int session, List<Probe> requests) {
+        return new Round(session, requests, values.newest(), ephemerals.due(), absence);
+    }
+
+    /** Whether the znode has a known write, and is not missing. */
+    boolean isSteady() {
+        return values.newest() != null && absence == null;
     }
 
     private List<Probe> plan(int session, long turn) {
@@ -95,6 +117,9 @@ final class Checker {
             round.absence().judge(round.session(), answers, open, nowMicros);
             return;
         }
+        if (hasPassedBarrier(answers) && round.floor() != null) {
+            judgeLook(round.floor(), answers.getFirst(), answers.getLast(), nowMicros);
+        }
         Answer write = null;
         for (Answer answer : answers) {
             if (answer.succeeded(Action.SET) && !values.isOfAnotherZnode(answer)) {
@@ -116,6 +141,21 @@ final class Checker {
         }
     }
 
+    /** Whether the ensemble has executed the first request of a {@link #beginLook look}. */
+    static boolean hasPassedBarrier(List<Answer> answers) {
+        Answer first = answers.getFirst();
+        return first.action() == Action.BARRIER && first.code() == ErrorCode.NONODE;
+    }
+
+    private void judgeLook(Answer floor, Answer barrier, Answer read, long nowMicros) {
+        if (read.code() == ErrorCode.OK && !values.isOfAnotherZnode(read)) {
+            values.onCurrentRead(floor, barrier, read);
+        } else if ((read.code() == ErrorCode.OK || read.code() == ErrorCode.NONODE)
+                && absence == null) {
+            absence = new AbsenceCheck(probes, verdict, floor, read, nowMicros);
+        }
+    }
+
     /** A read may miss the znode on a server that lags. A write may not. */
     private static boolean lacksTheZnode(Answer answer) {
         return answer.action() == Action.SET
@@ -130,8 +170,11 @@ final class Checker {
         ErrorCode expected = creates ? ErrorCode.NODEEXISTS : ErrorCode.NONODE;
         return answers.stream()
                 .skip(skipped)
+                // If the read of a look is refused, the later rounds tell what the canary may do.
+                .limit(answers.getFirst().action() == Action.BARRIER ? 1 : answers.size())
                 .takeWhile(answer -> !answer.isUnanswered())
-                .filter(answer -> answer.action() != Action.EXISTS)
+                .filter(answer ->
+                        answer.action() != Action.EXISTS && answer.action() != Action.MEMBERS)
                 .filter(answer -> answer.code() != ErrorCode.OK && answer.code() != expected)
                 .findFirst();
     }
@@ -156,9 +199,9 @@ final class Checker {
         }
     }
 
-    /** Whether the znode is gone, and no server has told why. */
+    /** Whether the znode is gone, and the checker still looks for the reason. */
     boolean missesZnode() {
-        return absence != null && !absence.canDecide();
+        return absence != null;
     }
 
     boolean hasTicket(int session) {
@@ -168,6 +211,10 @@ final class Checker {
     /** Whether the version of the znode is about to overflow. */
     boolean isWornOut() {
         return isWornOut;
+    }
+
+    Optional<Write> newestWrite() {
+        return Optional.ofNullable(values.newest()).map(Answer::toWrite);
     }
 
     List<Write> lastWrites() {

@@ -25,8 +25,11 @@ public sealed interface Event {
     /** The canary did not run, or its clock jumped forward. This time is no outage. */
     record Paused(long time, long durationMillis) implements Event {}
 
-    /** Something disturbs the canary, and is no proof against the servers. */
-    record Notice(long time, String message) implements Event {}
+    /** A server has said for the first time that it runs this product and version. */
+    record Runs(long time, String place, String product) implements Event {}
+
+    /** Something keeps the canary from a check, and is no proof against the servers. */
+    record Notice(long time, Gap gap, String message) implements Event {}
 
     /** The servers have broken a guarantee. */
     record Broken(long time, Guarantee guarantee, String message, List<Evidence> proof)

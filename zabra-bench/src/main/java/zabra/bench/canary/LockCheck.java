@@ -145,6 +145,7 @@ final class LockCheck {
                     release);
         } else if (release.code() == ErrorCode.NONODE && hasWritten && !own.hasUnansweredRelease) {
             verdict.disturbed(
+                    Gap.EPHEMERAL,
                     release,
                     "Somebody has deleted an ephemeral below "
                             + probes.znode

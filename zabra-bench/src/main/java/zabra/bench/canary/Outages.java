@@ -1,6 +1,7 @@
 package zabra.bench.canary;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
  */
 final class Outages {
     /** A shorter wait is only latency. */
-    private static final long OUTAGE_MICROS_MIN = 250_000;
+    static final long OUTAGE_MICROS_MIN = 250_000;
 
     /**
      * A session that the canary opens for reasons of its own gets this long for its first write.
@@ -18,6 +19,7 @@ final class Outages {
     private static final long OPENING_MICROS = 5_000_000;
 
     private static final long ANNOUNCE_MICROS = 3_000_000;
+    private static final int FORMER_NAMES_MAX = 9;
     private static final long NEVER = -1;
 
     /** A server, the application, or the ensemble. */
@@ -28,14 +30,21 @@ final class Outages {
         private String reason = "";
         private boolean isAnnounced;
         private long writes;
-        private long outages;
-        private long outageMicros;
-        private long longestMicros;
+        private boolean hasWritten;
+        private Downtime downtime = Downtime.NONE;
         private long disconnections;
         private long expiries;
 
-        private Place(String name) {
+        private Place(String name, List<Summary.Place> past) {
             this.name = name;
+            for (Summary.Place earlier : past) {
+                if (earlier.place().equals(name)) {
+                    writes = earlier.writes();
+                    downtime = earlier.downtime();
+                    disconnections = earlier.disconnections();
+                    expiries = earlier.expiredSessions();
+                }
+            }
         }
 
         void onAttempt() {
@@ -64,6 +73,7 @@ final class Outages {
 
         void onExpired() {
             expiries++;
+            periods.present().expiredSessions += this == application ? 1 : 0;
             onTrouble("the session expired");
             events.accept(new Event.Expired(clock.wallMillis(), name));
         }
@@ -91,55 +101,111 @@ final class Outages {
             return sinceMicros == NEVER ? 0 : clock.awakeMicros() - sinceMicros;
         }
 
-        private boolean isOut() {
-            return waited() >= minimumMicros;
+        boolean isOut() {
+            return waited() >= minimumMicros && !isUnknown();
         }
 
-        private void end(long idleMicros) {
+        private boolean isUnknown() {
+            return this == ensemble && missesVoters.getAsBoolean();
+        }
+
+        /** A session that is only opening shows no trouble yet. */
+        private boolean isWaiting() {
+            return sinceMicros != NEVER && (minimumMicros == OUTAGE_MICROS_MIN || isOut());
+        }
+
+        /** Whether a write of this run was acknowledged here. */
+        boolean hasWritten() {
+            return hasWritten;
+        }
+
+        /** The length of the outage that goes on, or 0. */
+        long openMillis() {
+            return isOut() ? waited() / 1_000 : 0;
+        }
+
+        private void end(long acknowledged, long idleMicros) {
             long micros = Math.max(0, waited() - idleMicros);
-            if (micros >= minimumMicros) {
-                outages++;
-                outageMicros += micros;
-                longestMicros = Math.max(longestMicros, micros);
-                long from = clock.elapsedMicros() - waited();
-                timeline.mark(name, from, from + micros);
-            }
-            if (micros >= minimumMicros || !reason.isEmpty()) {
+            boolean isOutage = micros >= minimumMicros;
+            if (isOutage && isUnknown()) {
+                wasBlind = true;
+            } else if (isOutage || !reason.isEmpty()) {
+                if (isOutage) {
+                    count(micros);
+                }
                 events.accept(new Event.Outage(clock.wallMillis(), name, micros / 1_000, reason));
             }
+            writes += acknowledged;
+            hasWritten |= acknowledged > 0;
             sinceMicros = NEVER;
             minimumMicros = OUTAGE_MICROS_MIN;
             reason = "";
             isAnnounced = false;
         }
 
+        private void count(long micros) {
+            long millis = micros / 1_000;
+            downtime = downtime.plus(millis);
+            Periods.Period period = periods.present();
+            period.ensemble = period.ensemble.plus(this == ensemble ? millis : 0);
+            period.application = period.application.plus(this == application ? millis : 0);
+            long from = clock.elapsedMicros() - waited();
+            timeline.mark(name, from, from + micros);
+        }
+
         Summary.Place summary() {
-            long open = isOut() ? waited() : 0;
+            Downtime all = downtime.plus(openMillis());
             return new Summary.Place(
                     name,
                     writes,
-                    outages + (isOut() ? 1 : 0),
-                    (outageMicros + open) / 1_000,
-                    Math.max(longestMicros, open) / 1_000,
+                    all.outages(),
+                    all.outageMillis(),
+                    all.longestOutageMillis(),
                     disconnections,
                     expiries,
-                    writes > 0 && !isOut());
+                    hasWritten && !isOut());
         }
     }
 
     final List<Place> servers;
-    final Place application = new Place("application");
-    final Place ensemble = new Place("ensemble");
+    final Place application;
+    final Place ensemble;
 
+    private final List<Place> former;
     private final AwakeClock clock;
     private final Timeline timeline;
+    private final Periods periods;
+    private final BooleanSupplier missesVoters;
     private final Consumer<Event> events;
     private long writtenMicros;
+    private boolean wasBlind;
 
-    Outages(List<String> servers, AwakeClock clock, Timeline timeline, Consumer<Event> events) {
-        this.servers = servers.stream().map(Place::new).toList();
+    /**
+     * @param missesVoters whether the ensemble may take writes at servers that are not among these
+     */
+    Outages(
+            List<Summary.Place> past,
+            List<String> servers,
+            AwakeClock clock,
+            Timeline timeline,
+            Periods periods,
+            BooleanSupplier missesVoters,
+            Consumer<Event> events) {
+        this.servers = servers.stream().map(name -> new Place(name, past)).toList();
+        application = new Place("application", past);
+        ensemble = new Place("ensemble", past);
+        former =
+                past.stream()
+                        .map(Summary.Place::place)
+                        .filter(name -> !name.equals(ensemble.name))
+                        .filter(name -> !name.equals(application.name) && !servers.contains(name))
+                        .limit(FORMER_NAMES_MAX)
+                        .map(name -> new Place(name, past))
+                        .toList();
         this.clock = clock;
         this.timeline = timeline;
+        this.periods = periods;
+        this.missesVoters = missesVoters;
         this.events = events;
     }
 
@@ -151,14 +217,14 @@ final class Outages {
      */
     void onServed(Place place, long writes, long sentMicros, long queuedMicros) {
         // Without its own limit on the rate, the canary would have noticed the end sooner.
-        long idleMicros = place.sinceMicros < sentMicros ? queuedMicros : 0;
-        if (place.isOut()) {
-            noticeEnsemble();
-        }
-        ensemble.writes += writes;
-        ensemble.end(idleMicros);
-        place.writes += writes;
-        place.end(idleMicros);
+        boolean wasInTrouble = place.sinceMicros < sentMicros;
+        long idleMicros = wasInTrouble ? queuedMicros : 0;
+        noticeEnsemble();
+        // A working session that the rate has kept from asking shows nothing about that time.
+        long unaskedMicros =
+                sentMicros - ensemble.sinceMicros - Pacer.STALL_MICROS - AwakeClock.TICK_MICROS;
+        ensemble.end(writes, wasInTrouble || unaskedMicros < 0 ? idleMicros : unaskedMicros);
+        place.end(writes, idleMicros);
         writtenMicros = clock.awakeMicros();
     }
 
@@ -171,10 +237,11 @@ final class Outages {
 
     /** The outage began with the first attempt that followed the last acknowledged write. */
     private void noticeEnsemble() {
-        long waiting = servers.stream().filter(each -> each.sinceMicros != NEVER).count();
+        long waiting = servers.stream().filter(Place::isWaiting).count();
         if (ensemble.sinceMicros == NEVER && 2 * waiting > servers.size()) {
             ensemble.sinceMicros =
                     sessions()
+                            .filter(Place::isWaiting)
                             .mapToLong(each -> each.sinceMicros)
                             .filter(since -> since >= writtenMicros)
                             .min()
@@ -182,8 +249,26 @@ final class Outages {
         }
     }
 
+    /**
+     * Whether an outage of these servers has ended since the last call, while voters are missed.
+     */
+    boolean takeBlindTime() {
+        boolean was = wasBlind;
+        wasBlind = false;
+        return was;
+    }
+
     /** The places that have a session. */
     Stream<Place> sessions() {
         return Stream.concat(servers.stream(), Stream.of(application));
+    }
+
+    Summary.Places summary() {
+        return new Summary.Places(
+                ensemble.summary(),
+                missesVoters.getAsBoolean(),
+                application.summary(),
+                servers.stream().map(Place::summary).toList(),
+                former.stream().map(Place::summary).toList());
     }
 }

@@ -19,6 +19,14 @@ record Probe(Action action, long serial, String path, String data) {
         TAKE("create"),
         /** Deletes a ticket. */
         RELEASE("delete"),
+        /** Writes a znode that never exists. A refused write is a transaction, too. */
+        BARRIER("setData"),
+        /** Reads the members of the ensemble. */
+        MEMBERS("getData"),
+        /** Lists the znodes of all canaries. */
+        SIBLINGS("getChildren"),
+        /** Asks when another canary has last written. */
+        SIBLING("exists"),
         CLOSE("closeSession");
 
         final String request;

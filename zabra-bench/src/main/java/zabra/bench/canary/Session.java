@@ -67,15 +67,16 @@ final class Session {
         CompletableFuture<?> reply =
                 switch (probe.action()) {
                     case CREATE -> client.create(path, new byte[0]);
-                    case SET ->
+                    case SET, BARRIER ->
                             client.set(path, probe.data().getBytes(UTF_8), ZabraClient.ANY_VERSION);
                     case GET ->
                             client.get(
                                     path,
                                     _ -> notified.accumulateAndGet(probe.serial(), Math::max));
                     case SYNC -> client.sync(path);
-                    case EXISTS -> client.exists(path);
-                    case LIST -> client.children(path);
+                    case MEMBERS -> client.get(path);
+                    case EXISTS, SIBLING -> client.exists(path);
+                    case LIST, SIBLINGS -> client.children(path);
                     case TAKE ->
                             client.create(
                                     path, new byte[0], CreateMode.EPHEMERAL_SEQUENTIAL, Acl.OPEN);
@@ -138,6 +139,10 @@ final class Session {
         long before = misplacedReplies;
         misplacedReplies = inner.machine().misplacedReplies();
         return misplacedReplies > before;
+    }
+
+    long id() {
+        return client.sessionId();
     }
 
     int timeoutMillis() {

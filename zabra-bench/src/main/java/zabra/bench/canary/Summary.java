@@ -6,46 +6,73 @@ import java.util.stream.Stream;
 import zabra.bench.load.LatencySummary;
 
 /**
- * What a run has seen so far.
+ * What a canary has seen so far, in all its runs.
  *
- * @param time of its start, in milliseconds since 1970
- * @param pausedMillis the part of the duration in which the canary did not run
- * @param ensemble the times without writes at all servers
- * @param application a session that knows all servers, and moves as an application's does
- * @param servers the sessions that each stay at one server
- * @param lastWrites the newest last
+ * @param gaps what it could not check, and why
+ * @param products what the servers have last said that they run
  */
 public record Summary(
-        long time,
-        long durationMillis,
-        long pausedMillis,
+        History.Span span,
+        Run run,
         Requests requests,
-        Disturbances disturbances,
-        List<Checked> guarantees,
-        Place ensemble,
-        Place application,
-        List<Place> servers,
-        List<Write> lastWrites) {
+        History.Found found,
+        List<Event.Notice> gaps,
+        Places at,
+        List<History.Running> products,
+        List<Period> periods) {
+
+    /**
+     * The present run.
+     *
+     * @param awakeMillis the duration without pauses
+     * @param awaitsCheck whether a first check is still to come, and nothing is known to prevent it
+     * @param continuedFrom the last write of the run before
+     * @param lastWrites the newest last
+     * @param uncheckedServers these have acknowledged no write
+     */
+    public record Run(
+            long durationMillis,
+            long awakeMillis,
+            boolean awaitsCheck,
+            Optional<Write> continuedFrom,
+            List<Write> lastWrites,
+            List<String> uncheckedServers) {}
 
     /** The outcome of an unanswered request is unknown. */
     public record Requests(long sent, long unanswered, Latency writes, Latency reads) {}
-
-    /**
-     * What has kept the canary from its work.
-     *
-     * @param refusals the notices about refused requests
-     * @param missesZnode whether the znode is gone, and no server has told why
-     */
-    public record Disturbances(long notices, long refusals, boolean missesZnode) {}
 
     /** How often a guarantee was checked, and how often it was broken. */
     public record Checked(Guarantee guarantee, long checks, long broken) {}
 
     /**
+     * @param ensemble the times without writes at all servers
+     * @param missesVoters if so, the outages of the ensemble are unknown
+     * @param application a session that knows all servers, and moves as an application's does
+     * @param servers the sessions that each stay at one server
+     * @param former the servers that only earlier runs have named
+     */
+    public record Places(
+            Place ensemble,
+            boolean missesVoters,
+            Place application,
+            List<Place> servers,
+            List<Place> former) {
+
+        /** The ensemble, the application, and each server. */
+        public List<Place> present() {
+            return Stream.concat(Stream.of(ensemble, application), servers.stream()).toList();
+        }
+
+        public List<Place> all() {
+            return Stream.concat(present().stream(), former.stream()).toList();
+        }
+    }
+
+    /**
      * How the writes went at one place.
      *
      * @param outageMillis the sum of the outages, with one that goes on
-     * @param takesWrites false during an outage, and before the first write
+     * @param takesWrites false during an outage, and before the first write of this run
      */
     public record Place(
             String place,
@@ -55,7 +82,26 @@ public record Summary(
             long longestOutageMillis,
             long disconnections,
             long expiredSessions,
-            boolean takesWrites) {}
+            boolean takesWrites) {
+
+        public Downtime downtime() {
+            return new Downtime(outages, outageMillis, longestOutageMillis);
+        }
+    }
+
+    /**
+     * All times in which the servers ran one product.
+     *
+     * @param expiredSessions those of the application
+     */
+    public record Period(
+            String product,
+            long watchedMillis,
+            Downtime ensemble,
+            Downtime application,
+            long expiredSessions,
+            long broken,
+            LatencySummary writes) {}
 
     /**
      * {@code atMost} counts the requests that took no longer than each of {@link #BOUNDS_MILLIS}.
@@ -65,32 +111,19 @@ public record Summary(
                 List.of(1L, 2L, 5L, 10L, 25L, 50L, 100L, 250L, 1_000L, 5_000L);
     }
 
-    /** The ensemble, the application, and each server. */
-    public List<Place> places() {
-        return Stream.concat(Stream.of(ensemble, application), servers.stream()).toList();
-    }
-
     public boolean isBroken() {
-        return guarantees.stream().anyMatch(each -> each.broken() > 0);
+        return found.guarantees().stream().anyMatch(each -> each.broken() > 0);
     }
 
-    /** Why the check is incomplete, if it is. */
-    public Optional<String> gap() {
-        if (!uncheckedServers().isEmpty()) {
-            return Optional.of(
-                    "no write was acknowledged at " + String.join(", ", uncheckedServers()));
-        }
-        if (disturbances.missesZnode()) {
-            return Optional.of("the canary's znode is gone, and the reason is unknown");
-        }
-        return disturbances.refusals() > 0
-                        && guarantees.stream().anyMatch(each -> each.checks() == 0)
-                ? Optional.of("a server has refused requests, and a guarantee is unchecked")
-                : Optional.empty();
+    public Result result() {
+        return isBroken() ? Result.BROKEN : gaps.isEmpty() ? Result.HELD : Result.INCOMPLETE;
     }
 
-    /** The servers about which the run says nothing, because they acknowledged no write. */
-    public List<String> uncheckedServers() {
-        return servers.stream().filter(each -> each.writes() == 0).map(Place::place).toList();
+    public Result result(Checked checked) {
+        if (checked.broken() > 0) {
+            return Result.BROKEN;
+        }
+        boolean isOpen = gaps.stream().anyMatch(each -> each.gap().leavesOpen(checked.guarantee()));
+        return isOpen || checked.checks() == 0 ? Result.INCOMPLETE : Result.HELD;
     }
 }

@@ -87,6 +87,26 @@ final class ValueCheck {
         }
     }
 
+    /** Judges a read that has followed a transaction of its session, so that it is current. */
+    void onCurrentRead(Answer floor, Answer barrier, Answer read) {
+        verdict.check(
+                Guarantee.WRITE_KEPT,
+                read.version() > floor.version()
+                        || (read.version() == floor.version() && read.data().equals(floor.data())),
+                "A write was acknowledged, but a read behind a later transaction lacks it.",
+                floor,
+                barrier,
+                read);
+        if (!isOwn(floor) && !isOwn(read) && read.version() - floor.version() > LATE_WRITES_MAX) {
+            verdict.disturbed(
+                    Gap.EARLIER_WRITES,
+                    read,
+                    probes.znode
+                            + " has many writes that the state file does not know. The file is an"
+                            + " old copy, or another canary uses a copy of it.");
+        }
+    }
+
     private void onWrite(@Nullable Answer floor, Answer write) {
         Answer other = byVersion.get(write.version());
         Answer earlier = other != null && other.action() == Action.SET ? other : floor;
@@ -170,6 +190,7 @@ final class ValueCheck {
         }
         if (lateWrites > LATE_WRITES_MAX || !OF_A_CANARY.matcher(read.data()).matches()) {
             verdict.disturbed(
+                    Gap.FOREIGN_WRITE,
                     read,
                     "Somebody else has written to "
                             + probes.znode

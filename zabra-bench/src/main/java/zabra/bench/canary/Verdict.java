@@ -16,7 +16,7 @@ final class Verdict {
 
     /** The last answer of the proof is the one that has shown the fault. */
     void check(Guarantee guarantee, boolean holds, String otherwise, Answer... proof) {
-        checks.merge(guarantee, 1L, Long::sum);
+        count(guarantee, 1);
         if (!holds && first == null) {
             first =
                     new Event.Broken(
@@ -27,10 +27,14 @@ final class Verdict {
         }
     }
 
-    /** Somebody else has changed the canary's znodes. */
-    void disturbed(Answer sign, String message) {
+    void count(Guarantee guarantee, long more) {
+        checks.merge(guarantee, more, Long::sum);
+    }
+
+    /** Somebody else has changed the canary's znodes or its state file. */
+    void disturbed(Gap gap, Answer sign, String message) {
         if (first == null) {
-            first = new Event.Notice(sign.origin().time(), message);
+            first = new Event.Notice(sign.origin().time(), gap, message);
         }
     }
 

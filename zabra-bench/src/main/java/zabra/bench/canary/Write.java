@@ -1,5 +1,8 @@
 package zabra.bench.canary;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * An acknowledged write of the canary's znode.
  *
@@ -14,4 +17,14 @@ public record Write(
         String data,
         int version,
         String czxid,
-        String mzxid) {}
+        String mzxid) {
+
+    /** If this write is newer than these writes of its znode, it replaces the oldest of them. */
+    public List<Write> after(List<Write> saved) {
+        boolean isNewer =
+                !saved.isEmpty()
+                        && czxid.equals(saved.getLast().czxid())
+                        && version > saved.getLast().version();
+        return isNewer ? Stream.concat(saved.stream().skip(1), Stream.of(this)).toList() : saved;
+    }
+}

@@ -121,6 +121,26 @@ final class CheckerTest {
         assertThat(round(1, SYNC_GET_SET, done(), read(9), writtenAs(10))).isEqualTo("write-kept");
     }
 
+    private String look(ErrorCode barrier, Reply read) {
+        return judge(checker.beginLook(1), failure(barrier), read);
+    }
+
+    @Test
+    void aLookFindsALossWithoutAWrite() {
+        assertThat(look(ErrorCode.NONODE, read(9))).isEqualTo("write-kept");
+    }
+
+    @Test
+    void aLookBehindNoTransactionMayLag() {
+        assertThat(look(ErrorCode.NOAUTH, read(9))).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void aLookAcceptsAFewWritesThatTheStateFileLacksButNotMany() {
+        assertThat(look(ErrorCode.NONODE, value("old 7", 13, 1))).isEqualTo(NOTHING);
+        assertThat(look(ErrorCode.NONODE, value("old 99", 60, 1))).contains("an old copy");
+    }
+
     @Test
     void writesThatOverlapMayHaveAnyOrder() {
         Checker.Round slow = checker.begin(1, GET_SET);
@@ -224,13 +244,14 @@ final class CheckerTest {
     }
 
     @Test
-    void aMissingZnodeStaysOpenUntilAServerShowsItsParent() {
+    void aMissingZnodeStaysOpenIfTheRunEndsBeforeAServerShowsItsParent() {
         Reply none = failure(ErrorCode.NONODE);
         assertThat(checker.missesZnode()).isFalse();
         fine(1, SET_GET, none, none);
         assertThat(checker.missesZnode()).isTrue();
-        fine(1, 0, none, none, parent(0));
-        assertThat(checker.missesZnode()).isFalse();
+        checker.finish();
+        assertThat(verdict.take()).isEmpty();
+        assertThat(checker.lastWrites()).isNotEmpty();
     }
 
     @Test

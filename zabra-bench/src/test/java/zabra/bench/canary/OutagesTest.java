@@ -1,21 +1,32 @@
 package zabra.bench.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import zabra.client.SessionListener;
-import zabra.client.ZabraClient;
 
-final class OutagesTest implements Host {
-    private long nowMillis;
-    private long wallOffsetMillis;
+final class OutagesTest {
+    private static final List<String> SERVERS = List.of("a", "b", "c");
+    private static final History NONE = History.empty(false);
+
+    private final StillHost host = new StillHost();
     private final List<String> events = new ArrayList<>();
-    private final AwakeClock clock = new AwakeClock(this);
-    private final Timeline timeline = new Timeline();
+    private final AwakeClock clock = new AwakeClock(host, NONE.span());
+    private final Timeline timeline = new Timeline(NONE.timeline());
+    private final Periods periods = new Periods(NONE.products(), SERVERS, clock, _ -> {});
+    private boolean missesVoters;
     private final Outages outages =
-            new Outages(List.of("a", "b", "c"), clock, timeline, this::onEvent);
+            new Outages(
+                    List.of(),
+                    SERVERS,
+                    clock,
+                    timeline,
+                    periods,
+                    () -> missesVoters,
+                    this::onEvent);
     private final Outages.Place a = outages.servers.get(0);
     private final Outages.Place b = outages.servers.get(1);
     private final Outages.Place c = outages.servers.get(2);
@@ -29,8 +40,8 @@ final class OutagesTest implements Host {
     }
 
     private void run(long millis) {
-        for (long end = nowMillis + millis; nowMillis < end; ) {
-            nowMillis += 10;
+        for (long end = host.nowMillis + millis; host.nowMillis < end; ) {
+            host.nowMillis += 10;
             clock.advance();
             outages.onTick();
         }
@@ -46,9 +57,10 @@ final class OutagesTest implements Host {
         b.onAttempt();
         for (int i = 0; i < 3; i++) {
             run(1_000);
+            long sentMicros = clock.awakeMicros();
             c.onAttempt();
             run(10);
-            acknowledge(c);
+            outages.onServed(c, 1, sentMicros, 1_000_000);
         }
         run(500);
         acknowledge(a);
@@ -82,43 +94,84 @@ final class OutagesTest implements Host {
     @Test
     void aPauseAndAJumpOfTheClockAreNoOutage() {
         outages.servers.forEach(Outages.Place::onAttempt);
-        nowMillis += 60_000;
+        host.nowMillis += 60_000;
         assertThat(clock.advance()).isEqualTo(60_000_000);
-        wallOffsetMillis += 3_600_000;
+        host.wallOffsetMillis += 3_600_000;
         assertThat(clock.advance()).isEqualTo(3_600_000_000L);
-        wallOffsetMillis -= 7_200_000;
+        host.wallOffsetMillis -= 7_200_000;
         run(20);
         acknowledge(a);
         assertThat(events).isEmpty();
     }
 
     @Test
-    void thePictureOfAYearHasFewColumnsAndKeepsTheShortestOutage() {
-        timeline.mark("a", 0, 1);
-        for (long hour = 0; hour < 365 * 24; hour++) {
-            timeline.record(hour * 3_600_000_000L, 1_000_000);
+    void theFirstReplyMayComeFromAServerThatHasWaitedOnlyBriefly() {
+        a.onAttempt();
+        run(100);
+        b.onAttempt();
+        c.onAttempt();
+        run(180);
+        acknowledge(c);
+        assertThat(events).containsExactly("ensemble 280");
+    }
+
+    @Test
+    void someServersDoNotSpeakForTheEnsemble() {
+        missesVoters = true;
+        outages.servers.forEach(Outages.Place::onAttempt);
+        run(2_000);
+        assertThat(outages.ensemble.summary().outages()).isZero();
+        acknowledge(a);
+        assertThat(events).containsExactly("a 2000");
+        assertThat(outages.takeBlindTime()).isTrue();
+    }
+
+    private void fail(long millis) {
+        outages.servers.forEach(Outages.Place::onAttempt);
+        run(millis);
+        outages.servers.forEach(this::acknowledge);
+    }
+
+    @Test
+    void eachProductHasItsOwnOutages() {
+        periods.onAnswers(List.of("old", "old", ""));
+        fail(5_000);
+        periods.onAnswers(List.of("new", "", "old"));
+        run(1_000);
+        periods.onAnswers(List.of("new", "new", "new"));
+        fail(500);
+        fail(600);
+        assertThat(periods.summary(0, 0))
+                .extracting("product", "watchedMillis", "ensemble")
+                .containsExactly(
+                        tuple("old", 5_000L, new Downtime(1, 5_000, 5_000)),
+                        tuple("mixed", 1_000L, Downtime.NONE),
+                        tuple("new", 1_100L, new Downtime(2, 1_100, 600)));
+    }
+
+    @Test
+    void endlessUpgradesNeedBoundedSpace() {
+        for (int i = 0; i < 1_000; i++) {
+            periods.onAnswers(Collections.nCopies(3, "release " + i % 20));
+            run(10);
         }
-        assertThat(timeline.latencies()).hasSizeBetween(360, 720);
-        assertThat(timeline.marks("a").stream()).containsExactly(0);
+        History.Products stored = periods.stored(periods.summary(0, 0));
+        assertThat(stored.changes()).hasSize(64);
+        assertThat(stored.periods()).hasSize(13);
+        assertThat(stored.periods().stream().mapToLong(History.Stored::watchedMillis).sum())
+                .isEqualTo(10_000);
     }
 
-    @Override
-    public long nowMicros() {
-        return 1_000 * nowMillis;
-    }
-
-    @Override
-    public long wallMillis() {
-        return nowMillis + wallOffsetMillis;
-    }
-
-    @Override
-    public void schedule(long delayMicros, Runnable task) {
-        throw new AssertionError("measuring needs only the clocks");
-    }
-
-    @Override
-    public ZabraClient connect(String servers, SessionListener listener) {
-        throw new AssertionError("measuring needs only the clocks");
+    @Test
+    void thePictureOfAYearHasFewColumnsAndKeepsTheLengthOfAnOutage() {
+        timeline.mark("a", 0, 500_000);
+        for (long hour = 0; hour < 365 * 24; hour++) {
+            timeline.record(hour * 3_600_000_000L, hour % 2 == 0 ? 1_000 : 4_000);
+        }
+        History.Columns stored = timeline.stored(_ -> true);
+        assertThat(stored.latencies()).hasSizeBetween(360, 720);
+        assertThat(stored.latencies().getFirst().typicalMicros()).isBetween(1_900L, 2_100L);
+        assertThat(stored.rows().getFirst().millis()).startsWith(500L, 0L);
+        assertThat(new Timeline(stored).stored(_ -> true)).isEqualTo(stored);
     }
 }

@@ -30,6 +30,7 @@ import zabra.tools.canary.CanaryJson;
 import zabra.tools.canary.CanaryMetrics;
 import zabra.tools.canary.CanaryRun;
 import zabra.tools.canary.CanaryText;
+import zabra.tools.canary.StateDirectory;
 import zabra.tools.canary.StateFile;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
@@ -46,10 +47,10 @@ import zabra.tools.metrics.MetricsPort;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:no guarantee was broken",
+            "0:all guarantees held",
             "1:it failed, or its check is incomplete",
             "2:wrong arguments",
-            "3:a guarantee was broken"
+            "3:a guarantee was broken, in this run or an earlier one"
         },
         footer = {
             "",
@@ -88,8 +89,11 @@ public final class CanaryCommand extends Subcommand {
     @Option(
             names = "--state",
             paramLabel = "FILE",
-            description = "Where it remembers its last writes (zabra-canary.json).")
+            description = "Where it keeps what all its runs have seen (zabra-canary.json).")
     private @Nullable Path state;
+
+    @Option(names = "--anew", description = "Begin a new check, and keep a copy of the old state.")
+    private boolean anew;
 
     @Option(
             names = "--rate",
@@ -138,7 +142,7 @@ public final class CanaryCommand extends Subcommand {
         CompletableFuture<Integer> exitCode = new CompletableFuture<>();
         try (StateFile file =
                         state == null
-                                ? StateFile.openIn(Path.of(""), path, servers)
+                                ? new StateDirectory(Path.of(""), path, servers).open(connector)
                                 : StateFile.open(state, path, servers);
                 var _ = new ShutdownHook(() -> stopAndExit(exitCode))) {
             exitCode.complete(watch(connector, file, port));
@@ -178,6 +182,9 @@ public final class CanaryCommand extends Subcommand {
 
     private int watch(Connector connector, StateFile file, HttpPortOptions port)
             throws IOException, InterruptedException {
+        if (anew) {
+            file.beginAnew().ifPresent(old -> report.say("The old state is now in " + old + "."));
+        }
         boolean isNew = file.state().lastWrites().isEmpty();
         report.say(CanaryText.start(file));
         CanaryRun run = CanaryRun.start(connector, file, rate, this::print);
@@ -192,11 +199,11 @@ public final class CanaryCommand extends Subcommand {
             failure = Optional.of(Failure.text(e));
         }
         Summary summary = run.summary();
-        if (failure.isEmpty() || summary.ensemble().writes() > 0) {
+        if (failure.isEmpty() || summary.at().ensemble().writes() > 0) {
             report.result(() -> CanaryJson.of(summary), () -> "\n" + CanaryText.of(summary));
         }
         failure.ifPresent(reason -> fail("zabra: ", Failure.failed(reason), FAILED));
-        boolean isComplete = draw(run) && failure.isEmpty() && summary.gap().isEmpty();
+        boolean isComplete = draw(run) && failure.isEmpty() && summary.gaps().isEmpty();
         return summary.isBroken() ? BROKEN : isComplete ? 0 : FAILED;
     }
 
@@ -207,31 +214,26 @@ public final class CanaryCommand extends Subcommand {
         Optional<String> failure = Optional.empty();
         while (failure.isEmpty() && !isInterrupted) {
             Summary now = run.summary();
-            boolean isStarting = now.durationMillis() - now.pausedMillis() < FIRST_WRITE_MILLIS;
-            if (now.durationMillis() >= endMillis && !(isStarting && awaitsFirstWrite(now))) {
+            long millis = now.run().durationMillis();
+            boolean isStarting = now.run().awakeMillis() < FIRST_WRITE_MILLIS;
+            // Even the shortest run gives each check time to happen.
+            if (millis >= endMillis && !(isStarting && now.run().awaitsCheck())) {
                 break;
             }
-            if (isNew && !isStarting && now.ensemble().writes() == 0) {
+            if (isNew && !isStarting && now.at().ensemble().writes() == 0) {
                 return Optional.of(
                         "no server has acknowledged a write. Check --server, --tls and the login");
             }
             synchronized (this) {
                 report.progress(CanaryText.progress(now));
             }
-            if (now.durationMillis() - drawnMillis >= CHART_MILLIS) {
-                drawnMillis = now.durationMillis();
+            if (millis - drawnMillis >= CHART_MILLIS) {
+                drawnMillis = millis;
                 draw(run);
             }
             failure = run.awaitFailure(STEP);
         }
         return failure;
-    }
-
-    /** Even the shortest run gives each server time for a write. */
-    private static boolean awaitsFirstWrite(Summary run) {
-        return !run.isBroken()
-                && run.servers().stream()
-                        .anyMatch(each -> each.writes() == 0 && each.outages() == 0);
     }
 
     private synchronized void print(Event event) {

@@ -1,21 +1,17 @@
 package zabra.simulator.application;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import zabra.bench.canary.Canary;
 import zabra.bench.canary.Event;
-import zabra.bench.canary.Host;
+import zabra.bench.canary.Gap;
+import zabra.bench.canary.History;
 import zabra.bench.canary.Summary;
 import zabra.bench.canary.Write;
-import zabra.client.ClientSession;
-import zabra.client.SessionListener;
-import zabra.client.ZabraClient;
 import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.world.Dice;
-import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.World;
 
 /**
@@ -23,12 +19,11 @@ import zabra.simulator.world.World;
  * of the canary ends the simulation, with the guarantee as its rule.
  */
 public final class SimulatedCanary {
-    /** The name of its machine. */
-    public static final String HOST = "canary";
-
     /** Nobody else touches its znodes. */
     public static final String UNDISTURBED = "the canary blames nobody else";
 
+    private static final List<Gap> BLAME =
+            List.of(Gap.EARLIER_WRITES, Gap.FOREIGN_WRITE, Gap.EPHEMERAL);
     private static final String WRITES = "the canary writes at healed servers";
     private static final String OWN_PAUSE = "a pause of the canary is no outage";
     private static final long WRITES_WITHIN_MILLIS = 120_000;
@@ -39,29 +34,29 @@ public final class SimulatedCanary {
     private final Dice dice;
     private final Duration timeout;
     private final int rate;
-    private Life life;
+    private CanaryProcess life;
     private int lives;
     private long wallOffsetMillis;
-    private long answered;
     private boolean faults = true;
 
     public SimulatedCanary(World world, List<String> servers, int tickMillis, RuleCounts counts) {
         this.world = world;
         this.servers = servers.stream().map(name -> name + ":2181").toList();
         this.counts = counts;
-        dice = world.dice().named(HOST);
+        dice = world.dice().named(CanaryProcess.HOST);
         timeout = Duration.ofMillis((long) tickMillis * dice.pick(List.of(4, 10, 20)));
         rate = dice.pick(List.of(20, 100, 300));
     }
 
     public void start() {
-        life = new Life(List.of());
+        begin(List.of(), History.empty(true));
         strike();
     }
 
     /** The requests that got a reply. */
     public long answered() {
-        return answered;
+        Summary.Requests requests = life.canary().summary().requests();
+        return requests.sent() - requests.unanswered();
     }
 
     private void strike() {
@@ -69,9 +64,12 @@ public final class SimulatedCanary {
             return;
         }
         switch (dice.between(0, 7)) {
-            case 0 -> life = new Life(life.kill());
+            case 0 -> restart();
             case 1 -> life.pause(dice.between(0L, 2_000 * timeout.toMillis()));
-            case 2 -> wallOffsetMillis += dice.between(-100_000L, 100_000L);
+            case 2 -> {
+                wallOffsetMillis += dice.between(-100_000L, 100_000L);
+                life.setWallOffset(wallOffsetMillis);
+            }
             default -> {}
         }
         world.time().after(dice.between(0L, 6_000_000L), this::strike);
@@ -84,7 +82,7 @@ public final class SimulatedCanary {
         if (dice.oneIn(3)) {
             // Long enough for the canary to miss the expiry of a session that it has left.
             runFor.accept(3 * timeout.toMillis() + 15_000);
-            Summary before = life.canary.summary();
+            List<Summary.Place> before = places();
             long pauseMillis = 2 * timeout.toMillis() + 10_000;
             life.pause(1_000 * pauseMillis);
             runFor.accept(pauseMillis + 1);
@@ -92,27 +90,32 @@ public final class SimulatedCanary {
             expectNoOutageSince(before, pauseMillis);
         }
         life.kill();
+        countChecks();
+    }
+
+    private List<Summary.Place> places() {
+        return life.canary().summary().at().present();
     }
 
     private void awaitWrites(LongConsumer runFor) {
         counts.checked(WRITES);
         long deadline = world.time().nowMillis() + WRITES_WITHIN_MILLIS;
-        List<Summary.Place> before = life.canary.summary().places();
+        List<Summary.Place> before = places();
         for (int i = 0; i < before.size(); i++) {
-            while (life.canary.summary().places().get(i).writes() == before.get(i).writes()) {
+            while (places().get(i).writes() == before.get(i).writes()) {
                 if (world.time().nowMillis() > deadline) {
-                    throw new Violation(WRITES, life.canary.summary().places().toString());
+                    throw new Violation(WRITES, places().toString());
                 }
                 runFor.accept(500);
             }
         }
     }
 
-    private void expectNoOutageSince(Summary before, long pauseMillis) {
+    private void expectNoOutageSince(List<Summary.Place> before, long pauseMillis) {
         counts.checked(OWN_PAUSE);
-        List<Summary.Place> after = life.canary.summary().places();
+        List<Summary.Place> after = places();
         for (int i = 0; i < after.size(); i++) {
-            Summary.Place was = before.places().get(i);
+            Summary.Place was = before.get(i);
             if (after.get(i).outageMillis() - was.outageMillis() >= pauseMillis
                     || after.get(i).expiredSessions() > was.expiredSessions()) {
                 throw new Violation(OWN_PAUSE, was + " became " + after.get(i));
@@ -121,71 +124,33 @@ public final class SimulatedCanary {
     }
 
     private void onEvent(Event event) {
-        world.trace().line(HOST, event.toString());
+        world.trace().line(CanaryProcess.HOST, event.toString());
         if (event instanceof Event.Broken broken) {
             throw new Violation(broken.guarantee().text(), broken.message() + " " + broken.proof());
         }
-        if (event instanceof Event.Notice notice && notice.message().startsWith("Somebody")) {
+        if (event instanceof Event.Notice notice && BLAME.contains(notice.gap())) {
             throw new Violation(UNDISTURBED, notice.message());
         }
     }
 
-    /** One process. Each of its clients has its own threads, which pause and end with it. */
-    private final class Life implements Host {
-        private final String name = HOST + ++lives;
-        private final Incarnation main = new SimulatedDriver(world, name, HOST).process();
-        private final List<Incarnation> threads = new ArrayList<>(List.of(main));
-        private final Canary canary;
+    private void begin(List<Write> remembered, History past) {
+        String run = CanaryProcess.HOST + ++lives;
+        Canary.Plan plan = new Canary.Plan(servers, "/canary/one", run, rate, remembered, past);
+        life = new CanaryProcess(world, plan, timeout, wallOffsetMillis, this::onEvent);
+    }
 
-        Life(List<Write> remembered) {
-            Canary.Plan plan = new Canary.Plan(servers, "/canary/one", name, rate, remembered);
-            canary = new Canary(plan, this, SimulatedCanary.this::onEvent);
-            canary.start();
-        }
+    /** After a power failure, the state file may lack the newest writes. */
+    private void restart() {
+        History past = life.kill().history();
+        List<Write> writes = life.canary().lastWrites();
+        begin(writes.subList(0, writes.isEmpty() ? 0 : dice.between(1, writes.size())), past);
+    }
 
-        void pause(long micros) {
-            threads.forEach(thread -> thread.pause(micros));
-        }
-
-        /** Returns what its state file has, which may lack the newest writes. */
-        List<Write> kill() {
-            threads.forEach(Incarnation::end);
-            Summary summary = canary.summary();
-            answered += summary.requests().sent() - summary.requests().unanswered();
-            for (Summary.Checked each : summary.guarantees()) {
-                for (long i = 0; i < each.checks(); i++) {
-                    counts.checked(each.guarantee().text());
-                }
+    private void countChecks() {
+        for (Summary.Checked each : life.canary().summary().found().guarantees()) {
+            for (long i = 0; i < each.checks(); i++) {
+                counts.checked(each.guarantee().text());
             }
-            List<Write> writes = summary.lastWrites();
-            return writes.subList(0, writes.isEmpty() ? 0 : dice.between(1, writes.size()));
-        }
-
-        @Override
-        public long nowMicros() {
-            return world.time().nowMicros();
-        }
-
-        @Override
-        public long wallMillis() {
-            return world.time().nowMillis() + wallOffsetMillis;
-        }
-
-        @Override
-        public void schedule(long delayMicros, Runnable task) {
-            main.after(delayMicros, task);
-        }
-
-        @Override
-        public ZabraClient connect(String addresses, SessionListener listener) {
-            SimulatedDriver driver = new SimulatedDriver(world, name + "#" + threads.size(), HOST);
-            threads.add(driver.process());
-            return ClientSession.connect(
-                    ZabraClient.to(addresses)
-                            .sessionTimeout(timeout)
-                            .connectionWait(Duration.ZERO)
-                            .listener(listener),
-                    driver);
         }
     }
 }

@@ -1,5 +1,6 @@
 package zabra.tools.canary;
 
+import java.util.List;
 import java.util.Locale;
 import zabra.bench.canary.Event;
 import zabra.bench.canary.Summary;
@@ -20,21 +21,51 @@ public final class CanaryJson {
     }
 
     public static JsonObject of(Summary run) {
+        JsonObject json =
+                new JsonObject()
+                        .put("event", "summary")
+                        .put("result", run.result().toString())
+                        .put("time", run.span().time())
+                        .put("durationMillis", run.span().durationMillis())
+                        .put("pausedMillis", run.span().pausedMillis())
+                        .put("resolutionMillis", run.span().resolutionMillis())
+                        .put("broken", run.isBroken())
+                        .put("complete", run.gaps().isEmpty())
+                        .put("proofs", all(run.found().proofs()))
+                        .put("gaps", all(run.gaps()))
+                        .put("uncheckedServers", run.run().uncheckedServers())
+                        .put("notices", run.found().notices())
+                        .put("requests", run.requests().sent())
+                        .put("unanswered", run.requests().unanswered())
+                        .put("guarantees", all(run.found().guarantees()))
+                        .put("places", all(run.at().present()))
+                        .put("products", all(run.products()))
+                        .put("periods", run.periods().stream().map(CanaryJson::of).toList())
+                        .put(
+                                "writeLatencyMicros",
+                                BenchReport.json(run.requests().writes().summary()))
+                        .put(
+                                "readLatencyMicros",
+                                BenchReport.json(run.requests().reads().summary()))
+                        .put("lastWrites", all(run.run().lastWrites()));
+        run.run()
+                .continuedFrom()
+                .ifPresent(write -> json.put("continuedFrom", JsonRecords.write(write)));
+        return json;
+    }
+
+    private static JsonObject of(Summary.Period period) {
         return new JsonObject()
-                .put("event", "summary")
-                .put("time", run.time())
-                .put("durationMillis", run.durationMillis())
-                .put("pausedMillis", run.pausedMillis())
-                .put("broken", run.isBroken())
-                .put("complete", run.gap().isEmpty())
-                .put("uncheckedServers", run.uncheckedServers())
-                .put("notices", run.disturbances().notices())
-                .put("requests", run.requests().sent())
-                .put("unanswered", run.requests().unanswered())
-                .put("guarantees", run.guarantees().stream().map(JsonRecords::write).toList())
-                .put("places", run.places().stream().map(JsonRecords::write).toList())
-                .put("writeLatencyMicros", BenchReport.json(run.requests().writes().summary()))
-                .put("readLatencyMicros", BenchReport.json(run.requests().reads().summary()))
-                .put("lastWrites", run.lastWrites().stream().map(JsonRecords::write).toList());
+                .put("product", period.product())
+                .put("watchedMillis", period.watchedMillis())
+                .put("ensemble", JsonRecords.write(period.ensemble()))
+                .put("application", JsonRecords.write(period.application()))
+                .put("expiredSessions", period.expiredSessions())
+                .put("broken", period.broken())
+                .put("writeLatencyMicros", BenchReport.json(period.writes()));
+    }
+
+    private static List<JsonObject> all(List<? extends Record> records) {
+        return records.stream().map(JsonRecords::write).toList();
     }
 }

@@ -23,7 +23,9 @@ public final class CanaryMetrics {
     private String write() {
         byGuarantee("checks_total", "Checks of a guarantee.", Checked::checks);
         byGuarantee("broken_total", "Proofs that a guarantee was broken.", Checked::broken);
-        byPlace("up", "1 unless there is an outage.", each -> each.takesWrites() ? 1 : 0);
+        declare("incomplete", "1 if a check could not happen.", "gauge");
+        sample("", run.gaps().isEmpty() ? 0 : 1);
+        up();
         byPlace("writes_total", "Acknowledged writes.", Place::writes);
         byPlace("outages_total", "Times without writes.", Place::outages);
         byPlace("outage_seconds_total", "Time without writes.", each -> each.outageMillis() / 1e3);
@@ -34,14 +36,24 @@ public final class CanaryMetrics {
                 "unanswered_total",
                 "Requests with an unknown outcome.",
                 run.requests().unanswered());
+        single("notices_total", "Refused requests, and changes by others.", run.found().notices());
         single(
-                "notices_total",
-                "Refused requests, and changes by others.",
-                run.disturbances().notices());
-        single("paused_seconds_total", "Pauses of the canary.", run.pausedMillis() / 1e3);
+                "paused_seconds_total",
+                "Pauses and stops of the canary.",
+                run.span().pausedMillis() / 1e3);
         histogram("write_seconds", "Latency of writes.", run.requests().writes());
         histogram("read_seconds", "Latency of reads.", run.requests().reads());
         return out.toString();
+    }
+
+    /**
+     * The ensemble has no value if it may take writes at servers that the canary does not reach.
+     */
+    private void up() {
+        declare("up", "1 unless there is an outage.", "gauge");
+        run.at().present().stream()
+                .filter(each -> !(run.at().missesVoters() && each.equals(run.at().ensemble())))
+                .forEach(each -> sample(label("place", each.place()), each.takesWrites() ? 1 : 0));
     }
 
     private void declare(String suffix, String help, String type) {
@@ -65,13 +77,14 @@ public final class CanaryMetrics {
 
     private void byGuarantee(String suffix, String help, Function<Checked, Number> value) {
         declare(suffix, help, "counter");
-        run.guarantees()
+        run.found()
+                .guarantees()
                 .forEach(each -> sample(label("guarantee", each.guarantee()), value.apply(each)));
     }
 
     private void byPlace(String suffix, String help, Function<Place, Number> value) {
-        declare(suffix, help, suffix.endsWith("_total") ? "counter" : "gauge");
-        run.places().forEach(each -> sample(label("place", each.place()), value.apply(each)));
+        declare(suffix, help, "counter");
+        run.at().present().forEach(each -> sample(label("place", each.place()), value.apply(each)));
     }
 
     private void histogram(String suffix, String help, Summary.Latency latency) {

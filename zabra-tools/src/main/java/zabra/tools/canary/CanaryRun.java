@@ -1,8 +1,11 @@
 package zabra.tools.canary;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,32 +13,54 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import zabra.admin.survey.MemberStatus;
 import zabra.bench.canary.Canary;
 import zabra.bench.canary.Event;
+import zabra.bench.canary.Gap;
+import zabra.bench.canary.History;
 import zabra.bench.canary.Host;
 import zabra.bench.canary.Summary;
+import zabra.bench.canary.Write;
 import zabra.client.ConnectString;
+import zabra.client.FourLetterWord;
 import zabra.client.SessionListener;
 import zabra.client.ZabraClient;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Membership;
+import zabra.protocol.WordAnswer;
 import zabra.tools.connect.Connector;
 
 /**
- * A canary that runs on real servers, for the command and for tests. It saves its last writes every
- * second. Thread-safe, but the consumer of the events must not call it.
+ * A canary that runs on real servers, for the command and for tests. It keeps its state file
+ * current. Thread-safe, but the consumer of the events must not call it.
  */
 public final class CanaryRun implements AutoCloseable {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(3);
+
+    private static final int WORD_MILLIS = 2_000;
+
+    /** Without an event, the state file lags by at most so many seconds. */
+    private static final int SAVE_SECONDS = 10;
+
+    /** What the state file gets. A later one has a higher number. */
+    private record Snapshot(long number, List<Write> lastWrites, History history) {}
 
     private final ScheduledExecutorService thread = executor("zabra-canary");
     private final ScheduledExecutorService saver = executor("zabra-canary-state");
     private final StateFile state;
     private final Consumer<Event> events;
     private final Canary canary;
-    private boolean hasFailedToSave;
+    private final AtomicBoolean hasFailedToSave = new AtomicBoolean();
+    private final AtomicInteger secondsToSave = new AtomicInteger();
+    private final Object saving = new Object();
+    private long snapshots;
+    private long savedSnapshot;
     private volatile @Nullable Summary last;
     private volatile @Nullable String lastChart;
 
@@ -50,9 +75,13 @@ public final class CanaryRun implements AutoCloseable {
                                 stored.znode(),
                                 StateFile.randomName(),
                                 rate,
-                                stored.lastWrites()),
+                                stored.lastWrites(),
+                                stored.past()),
                         new SystemHost(connector),
-                        events);
+                        event -> {
+                            secondsToSave.set(0);
+                            events.accept(event);
+                        });
     }
 
     /**
@@ -65,7 +94,7 @@ public final class CanaryRun implements AutoCloseable {
             Connector connector, StateFile state, double rate, Consumer<Event> events) {
         CanaryRun run = new CanaryRun(connector, state, rate, events);
         run.canary.start();
-        var _ = run.saver.scheduleWithFixedDelay(run::save, 1, 1, TimeUnit.SECONDS);
+        var _ = run.saver.scheduleWithFixedDelay(run::onSecond, 1, 1, TimeUnit.SECONDS);
         return run;
     }
 
@@ -76,17 +105,39 @@ public final class CanaryRun implements AutoCloseable {
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    private void save() {
+    private void onSecond() {
         try {
-            state.save(summary().lastWrites());
-            hasFailedToSave = false;
-        } catch (IOException e) {
-            if (!hasFailedToSave) {
-                String message = "The canary cannot save its last writes: " + e.getMessage();
-                thread.execute(
-                        () -> events.accept(new Event.Notice(System.currentTimeMillis(), message)));
+            state.syncNewest();
+            if (secondsToSave.decrementAndGet() <= 0) {
+                secondsToSave.set(SAVE_SECONDS);
+                save(CompletableFuture.supplyAsync(this::snapshot, thread).join());
+                hasFailedToSave.set(false);
             }
-            hasFailedToSave = true;
+        } catch (IOException e) {
+            onFailedSave(e);
+        }
+    }
+
+    /** Only the canary's thread calls it. */
+    private Snapshot snapshot() {
+        return new Snapshot(++snapshots, canary.lastWrites(), canary.historyToKeep());
+    }
+
+    private void save(Snapshot snapshot) throws IOException {
+        synchronized (saving) {
+            if (snapshot.number() > savedSnapshot) {
+                state.save(snapshot.lastWrites(), snapshot.history());
+                savedSnapshot = snapshot.number();
+            }
+        }
+    }
+
+    private void onFailedSave(IOException failure) {
+        secondsToSave.set(0);
+        if (!hasFailedToSave.getAndSet(true)) {
+            String message = "The canary cannot save its state: " + failure.getMessage();
+            Event notice = new Event.Notice(System.currentTimeMillis(), Gap.LAST_WRITES, message);
+            thread.execute(() -> events.accept(notice));
         }
     }
 
@@ -97,7 +148,7 @@ public final class CanaryRun implements AutoCloseable {
 
     /** A picture of the run, as SVG. */
     public String chart() {
-        return ask(() -> CanaryChart.svg(canary.summary(), canary.timeline()), () -> lastChart);
+        return ask(() -> CanaryChart.svg(canary.summary(), canary.history()), () -> lastChart);
     }
 
     private synchronized <T> T ask(Supplier<T> question, Supplier<@Nullable T> afterTheEnd) {
@@ -116,7 +167,7 @@ public final class CanaryRun implements AutoCloseable {
         }
     }
 
-    /** Closes the sessions, and saves the last writes. */
+    /** Closes the sessions, and saves the state. */
     @Override
     public void close() throws IOException {
         if (last != null) {
@@ -130,12 +181,13 @@ public final class CanaryRun implements AutoCloseable {
                 .join();
         Summary summary = summary();
         lastChart = chart();
+        Snapshot end = CompletableFuture.supplyAsync(this::snapshot, thread).join();
         synchronized (this) {
             last = summary;
             thread.shutdownNow();
         }
         try (state) {
-            state.save(summary.lastWrites());
+            save(end);
         }
     }
 
@@ -180,6 +232,51 @@ public final class CanaryRun implements AutoCloseable {
             // The listener hears of a refusal.
             connector.credentials().forEach(credential -> credential.addTo(client));
             return client;
+        }
+
+        @Override
+        public void askProducts(List<String> servers, Consumer<List<String>> answers) {
+            Thread.ofPlatform()
+                    .name("zabra-canary-products")
+                    .daemon()
+                    .start(() -> answers.accept(servers.stream().map(this::product).toList()));
+        }
+
+        private String product(String server) {
+            InetSocketAddress address = ConnectString.parse(server).servers().getFirst();
+            try {
+                String text = FourLetterWord.ask(address, "srvr", WORD_MILLIS, connector.sockets());
+                return MemberStatus.version(new WordAnswer(text).build());
+            } catch (IOException e) {
+                return "";
+            }
+        }
+
+        @Override
+        public Optional<Set<Long>> voters(String config) {
+            try {
+                return Optional.of(config.isBlank() ? Set.of() : Membership.parse(config).voters());
+            } catch (InvalidMembershipException e) {
+                return Optional.empty();
+            }
+        }
+
+        @Override
+        public void remember(Write write) {
+            try {
+                state.remember(write);
+            } catch (IOException e) {
+                onFailedSave(e);
+            }
+        }
+
+        @Override
+        public void save() {
+            try {
+                CanaryRun.this.save(snapshot());
+            } catch (IOException e) {
+                onFailedSave(e);
+            }
         }
     }
 }

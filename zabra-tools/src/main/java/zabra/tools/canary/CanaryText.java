@@ -4,9 +4,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.bench.canary.Event;
+import zabra.bench.canary.History;
+import zabra.bench.canary.Result;
 import zabra.bench.canary.Summary;
+import zabra.bench.canary.Write;
 import zabra.bench.load.BenchReport;
 import zabra.protocol.Printable;
 import zabra.tools.access.AccessText;
@@ -18,21 +23,36 @@ public final class CanaryText {
     private static final Dates TIME =
             new Dates(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT));
 
+    private static final Dates MINUTE =
+            new Dates(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT));
+
     private CanaryText() {}
 
-    /** The first line of a run. */
+    /** The first lines of a run, with what the earlier runs have found. */
     public static String start(StateFile file) {
         StateFile.State state = file.state();
-        return Printable.line(
-                "The canary writes %s, and keeps its last writes in %s.%s"
-                        .formatted(
-                                state.znode(),
-                                file.path(),
-                                state.lastWrites().isEmpty()
-                                        ? ""
-                                        : " It goes on from "
-                                                + TIME.text(state.lastWrites().getLast().time())
-                                                + "."));
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                Printable.line(
+                        "The canary writes %s, and keeps its state in %s. %s"
+                                .formatted(
+                                        state.znode(),
+                                        file.path(),
+                                        origin(
+                                                state.lastWrites().reversed().stream()
+                                                        .findFirst()))));
+        History.Found found = state.past().found();
+        Stream.concat(found.proofs().stream(), found.gaps().stream())
+                .map(CanaryText::of)
+                .forEach(lines::add);
+        return String.join("\n", lines);
+    }
+
+    private static String origin(Optional<Write> earlier) {
+        return earlier.map(write ->
+                        "This run continues from the write of %s (version %s, zxid %s)."
+                                .formatted(TIME.text(write.time()), write.version(), write.mzxid()))
+                .orElse("This run has no earlier write to check.");
     }
 
     /** One line. A broken guarantee has its proof below that line. */
@@ -48,7 +68,8 @@ public final class CanaryText {
                     case Event.Paused(_, long millis) ->
                             "The canary was paused for %s, or its clock jumped. This is no outage."
                                     .formatted(duration(millis));
-                    case Event.Notice(_, String message) -> message;
+                    case Event.Runs(_, String place, String product) -> place + ": runs " + product;
+                    case Event.Notice(_, _, String message) -> message;
                     case Event.Broken broken -> "BROKEN: " + broken.guarantee().text();
                 };
         return TIME.text(event.time())
@@ -72,7 +93,7 @@ public final class CanaryText {
                                         each.address(),
                                         each.session(),
                                         each.text())));
-        return "\n  " + broken.message() + "\n" + indented(table);
+        return "\n  " + Printable.line(broken.message()) + "\n" + indented(table);
     }
 
     private static String indented(Table table) {
@@ -88,39 +109,64 @@ public final class CanaryText {
                 : AccessText.duration(millis);
     }
 
-    private static String count(long number) {
+    static String count(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
     public static String progress(Summary run) {
+        List<Summary.Place> servers = run.at().servers();
         return "%s  %s requests  %s/%s servers take writes  outages %s  %s"
                 .formatted(
-                        AccessText.duration(run.durationMillis()),
+                        AccessText.duration(run.span().durationMillis()),
                         count(run.requests().sent()),
-                        run.servers().stream().filter(Summary.Place::takesWrites).count(),
-                        run.servers().size(),
-                        run.ensemble().outages(),
-                        run.isBroken() ? "BROKEN" : "ok");
+                        servers.stream().filter(Summary.Place::takesWrites).count(),
+                        servers.size(),
+                        run.at().missesVoters() ? "unknown" : run.at().ensemble().outages(),
+                        word(run.result()));
+    }
+
+    private static String word(Result result) {
+        return result == Result.BROKEN ? "BROKEN" : result.toString();
     }
 
     public static String of(Summary run) {
+        List<List<String>> rows = Comparison.rows(run);
+        Table products = new Table(0, rows.getFirst());
+        rows.stream().skip(1).forEach(products::add);
         List<String> lines = new ArrayList<>();
+        lines.add(extent(run));
         lines.add(
-                "%s requests in %s, %s without a reply.%s"
+                "%s requests, %s without a reply. %s"
                         .formatted(
                                 count(run.requests().sent()),
-                                duration(run.durationMillis()),
                                 count(run.requests().unanswered()),
-                                run.pausedMillis() < 1_000
-                                        ? ""
-                                        : " The canary was paused for "
-                                                + duration(run.pausedMillis())
-                                                + "."));
+                                origin(run.run().continuedFrom())));
+        lines.addAll(List.of("", indented(products), "", resolution(run)));
         lines.addAll(List.of("", guarantees(run), "", places(run), ""));
         lines.add(latency("writes", run.requests().writes()));
         lines.add(latency("reads", run.requests().reads()));
-        lines.addAll(List.of("", verdict(run)));
+        lines.add("");
+        lines.addAll(reasons(run));
+        lines.add(headline(run));
         return String.join("\n", lines);
+    }
+
+    static String extent(Summary run) {
+        History.Span span = run.span();
+        return "The canary has watched the servers for %s since %s.%s"
+                .formatted(
+                        duration(span.durationMillis() - span.pausedMillis()),
+                        MINUTE.text(span.time()),
+                        span.pausedMillis() < 1_000
+                                ? ""
+                                : " For another %s it was stopped or paused."
+                                        .formatted(duration(span.pausedMillis())));
+    }
+
+    static String resolution(Summary run) {
+        return ("It sees every time of %s in which no server takes writes. It can miss a shorter"
+                        + " time, and a longer one at a single server.")
+                .formatted(duration(run.span().resolutionMillis()));
     }
 
     private static String latency(String name, Summary.Latency latency) {
@@ -131,8 +177,8 @@ public final class CanaryText {
 
     private static String guarantees(Summary run) {
         Table table = new Table(1, List.of("checks", "result", "guarantee"));
-        for (Summary.Checked each : run.guarantees()) {
-            String result = each.broken() > 0 ? "BROKEN" : each.checks() > 0 ? "held" : "unchecked";
+        for (Summary.Checked each : run.found().guarantees()) {
+            String result = word(run.result(each));
             table.add(List.of(count(each.checks()), result, each.guarantee().text()));
         }
         return indented(table);
@@ -150,31 +196,59 @@ public final class CanaryText {
                                 "disconnections",
                                 "expired",
                                 "at"));
-        for (Summary.Place each : run.places()) {
-            boolean hasSession = !each.equals(run.ensemble());
+        for (Summary.Place each : run.at().all()) {
+            boolean hasSession = !each.equals(run.at().ensemble());
             table.add(
                     List.of(
                             count(each.writes()),
-                            count(each.outages()),
+                            !hasSession && run.at().missesVoters()
+                                    ? "unknown"
+                                    : count(each.outages()),
                             each.outages() == 0 ? "-" : duration(each.outageMillis()),
                             each.outages() == 0 ? "-" : duration(each.longestOutageMillis()),
                             hasSession ? count(each.disconnections()) : "-",
                             hasSession ? count(each.expiredSessions()) : "-",
-                            each.place() + (each.takesWrites() ? "" : " (no writes now)")));
+                            each.place() + remark(run, each)));
         }
         return indented(table);
     }
 
-    static String verdict(Summary run) {
-        if (run.isBroken()) {
-            return "The servers have broken a guarantee.";
+    private static String remark(Summary run, Summary.Place place) {
+        if (run.at().former().contains(place)) {
+            return " (only in earlier runs)";
         }
-        if (run.gap().isPresent()) {
-            return Printable.line("The check is incomplete: " + run.gap().get() + ".");
+        return run.products().stream()
+                        .filter(each -> each.server().equals(place.place()))
+                        .map(each -> ", " + each.product())
+                        .collect(Collectors.joining())
+                + (place.takesWrites() ? "" : " (no writes now)");
+    }
+
+    /** One line for each broken guarantee and for each gap. */
+    static List<String> reasons(Summary run) {
+        List<String> lines = new ArrayList<>();
+        for (Event.Broken proof : run.found().proofs()) {
+            lines.add(
+                    "Broken at %s: %s. %s"
+                            .formatted(
+                                    MINUTE.text(proof.time()),
+                                    proof.guarantee().text(),
+                                    proof.message()));
         }
-        return "No guarantee was broken."
-                + (run.disturbances().notices() == 0
-                        ? ""
-                        : " But the canary was disturbed: see its messages.");
+        for (Event.Notice gap : run.gaps()) {
+            lines.add("The canary could not check " + gap.gap().text() + ". " + gap.message());
+        }
+        if (run.isBroken() || !run.found().gaps().isEmpty()) {
+            lines.add("The state file keeps this result. To begin a new check, add --anew.");
+        }
+        return lines.stream().map(Printable::line).toList();
+    }
+
+    static String headline(Summary run) {
+        return switch (run.result()) {
+            case HELD -> "No guarantee was broken.";
+            case BROKEN -> "The servers have broken a guarantee.";
+            case INCOMPLETE -> "The check is incomplete.";
+        };
     }
 }

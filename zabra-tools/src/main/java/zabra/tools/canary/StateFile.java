@@ -4,43 +4,69 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import zabra.bench.canary.Event;
+import zabra.bench.canary.Gap;
+import zabra.bench.canary.History;
 import zabra.bench.canary.Write;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
 import zabra.protocol.Paths;
 import zabra.storage.DurableFiles;
 
-/** What a canary remembers between its runs. Only one canary at a time has the file open. */
+/**
+ * What a canary remembers between its runs. Only one canary at a time has the file open.
+ * Thread-safe.
+ */
 public final class StateFile implements Closeable {
-    private static final int FORMAT = 1;
-    private static final int BYTES_MAX = 1 << 20;
+    /** Release 0.6.0 reads only format 1, which has no history. So it cannot drop a finding. */
+    private static final int FORMAT = 2;
+
+    private static final int BYTES_MAX = 16 << 20;
     private static final String HEX = "0x[0-9a-f]{1,16}";
 
-    /** Closing a second channel of a file would release the lock that this process holds on it. */
-    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
-
     /** The JSON of the file. */
-    public record State(int format, String znode, List<String> servers, List<Write> lastWrites) {}
+    public record State(
+            int format,
+            String znode,
+            List<String> servers,
+            List<Write> lastWrites,
+            Optional<History> history) {
+
+        public History past() {
+            return history.orElse(History.empty(false));
+        }
+
+        /** Whether a canary with this file has written. */
+        boolean isUsed() {
+            return !lastWrites.isEmpty() || past().hasBegun();
+        }
+
+        private State with(List<Write> writes, History past) {
+            return new State(FORMAT, znode, servers, writes, Optional.of(past));
+        }
+    }
+
+    /**
+     * The JSON in the {@link StateLock}.
+     *
+     * @param savedMillis the duration of the history that the state file had by then
+     */
+    public record Note(String znode, long savedMillis, Write newest) {}
 
     private final Path file;
-    private final Path lockFile;
-    private final FileChannel lock;
-    private State state;
+    private final Path real;
+    private final StateLock lock;
+    private volatile State state;
 
-    private StateFile(Path file, Path lockFile, FileChannel lock, State state) {
+    private StateFile(Path file, Path real, StateLock lock, State state) {
         this.file = file;
-        this.lockFile = lockFile;
+        this.real = real;
         this.lock = lock;
         this.state = state;
     }
@@ -59,67 +85,93 @@ public final class StateFile implements Closeable {
                                 "another canary uses " + file + ". Give this one its own --state"));
     }
 
-    /**
-     * Opens or creates {@code zabra-canary.json} in this directory. It takes a numbered name if
-     * another canary uses that file, or if the file is about other servers.
-     */
-    public static StateFile openIn(Path directory, String root, List<String> servers)
+    /** Empty if another canary uses the file. A file that exists stays as it is. */
+    static Optional<StateFile> tryOpen(Path file, String root, List<String> servers)
             throws IOException {
-        for (int number = 1; ; number++) {
-            Path file =
-                    directory.resolve("zabra-canary" + (number == 1 ? "" : "-" + number) + ".json");
-            boolean fits =
-                    read(file)
-                            .map(state ->
-                                    Paths.parent(state.znode()).equals(root)
-                                            && !Collections.disjoint(state.servers(), servers))
-                            .orElse(true);
-            Optional<StateFile> opened = fits ? tryOpen(file, root, servers) : Optional.empty();
-            if (opened.isPresent()) {
-                return opened.get();
+        Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
+        Optional<StateLock> lock = StateLock.tryTake(real);
+        if (lock.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Optional<State> stored = read(file);
+            State state =
+                    stored.map(old ->
+                                    new State(
+                                            old.format(),
+                                            old.znode(),
+                                            servers,
+                                            old.lastWrites(),
+                                            old.history()))
+                            .orElseGet(() -> newState(real, root, servers, true));
+            StateFile opened = new StateFile(file, real, lock.get(), state);
+            lock.get()
+                    .read()
+                    .filter(note -> isValid(note.newest()))
+                    .ifPresent(note -> opened.apply(note, stored.isPresent()));
+            if (stored.isEmpty()) {
+                write(file, opened.state);
             }
+            return Optional.of(opened);
+        } catch (IOException e) {
+            lock.get().close();
+            throw e;
         }
     }
 
-    private static Optional<StateFile> tryOpen(Path file, String root, List<String> servers)
-            throws IOException {
-        Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
-        Path lockFile = real.resolveSibling("." + real.getFileName() + ".lock");
-        if (!Files.isWritable(lockFile.getParent())) {
-            throw new IOException(
-                    "cannot write " + real + ". Name a file in a writable directory with --state");
-        }
-        if (!LOCKED.add(lockFile)) {
-            return Optional.empty();
-        }
-        FileChannel lock = null;
-        StateFile opened = null;
-        try {
-            lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (lock.tryLock() != null) {
-                Optional<State> stored = read(file);
-                String znode = stored.map(State::znode).orElse(Paths.child(root, randomName()));
-                List<Write> writes = stored.map(State::lastWrites).orElse(List.of());
-                State state = new State(FORMAT, znode, servers, writes);
-                write(file, state);
-                opened = new StateFile(file, lockFile, lock, state);
+    /** The znode's name begins with a hash of the path, by which a canary finds a lost file. */
+    private static State newState(
+            Path real, String root, List<String> servers, boolean seeksPredecessor) {
+        String name = HexFormat.of().toHexDigits(real.toString().hashCode()) + "-" + randomName();
+        History history = History.empty(seeksPredecessor);
+        return new State(FORMAT, Paths.child(root, name), servers, List.of(), Optional.of(history));
+    }
+
+    private void apply(Note note, boolean isStored) {
+        if (!isStored) {
+            missEarlierWrites(
+                    "An earlier canary has written %s, and its state file %s is gone."
+                            .formatted(note.znode(), file));
+        } else if (note.znode().equals(state.znode())) {
+            if (note.savedMillis() > state.past().span().durationMillis()) {
+                missEarlierWrites("Somebody has replaced " + file + " with an older copy.");
             }
-            return Optional.ofNullable(opened);
-        } finally {
-            if (opened == null) {
-                if (lock != null) {
-                    lock.close();
-                }
-                LOCKED.remove(lockFile);
-            }
+            state = state.with(note.newest().after(state.lastWrites()), state.past());
         }
+    }
+
+    /** The result will be incomplete for this reason. */
+    void missEarlierWrites(String reason) {
+        Event.Notice gap = new Event.Notice(System.currentTimeMillis(), Gap.EARLIER_WRITES, reason);
+        state = state.with(state.lastWrites(), state.past().with(gap));
+    }
+
+    /**
+     * Begins a new check with a new znode. Call it before the run.
+     *
+     * @return the file that keeps the old check, if there was one
+     */
+    public Optional<Path> beginAnew() throws IOException {
+        Optional<Path> kept = Optional.empty();
+        if (state.isUsed()) {
+            kept =
+                    Optional.of(
+                            file.resolveSibling(
+                                    file.getFileName() + "." + Paths.name(state.znode())));
+            write(kept.get(), state);
+        }
+        State next = newState(real, Paths.parent(state.znode()), state.servers(), false);
+        write(file, next);
+        state = next;
+        return kept;
     }
 
     static String randomName() {
         return HexFormat.of().toHexDigits(new SecureRandom().nextInt());
     }
 
-    private static Optional<State> read(Path file) throws IOException {
+    /** Empty if the file is missing or empty. */
+    static Optional<State> read(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -137,7 +189,7 @@ public final class StateFile implements Closeable {
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(invalid, e);
         }
-        if (state.format() != FORMAT
+        if (state.format() != (state.history().isPresent() ? FORMAT : 1)
                 || !Paths.isValid(state.znode())
                 || !state.lastWrites().stream().allMatch(StateFile::isValid)) {
             throw new IOException(invalid);
@@ -160,23 +212,29 @@ public final class StateFile implements Closeable {
         return file;
     }
 
-    public synchronized State state() {
+    public State state() {
         return state;
     }
 
-    synchronized void save(List<Write> lastWrites) throws IOException {
-        if (!lastWrites.equals(state.lastWrites())) {
-            State next = new State(FORMAT, state.znode(), state.servers(), lastWrites);
-            write(file, next);
-            state = next;
-        }
+    /** Replaces the file. */
+    synchronized void save(List<Write> lastWrites, History history) throws IOException {
+        State next = state.with(lastWrites, history);
+        write(file, next);
+        state = next;
+    }
+
+    /** Waits for no disk. The write outlives a power failure after {@link #syncNewest}. */
+    void remember(Write newest) throws IOException {
+        State saved = state;
+        lock.write(new Note(saved.znode(), saved.past().span().durationMillis(), newest));
+    }
+
+    void syncNewest() throws IOException {
+        lock.sync();
     }
 
     @Override
     public void close() throws IOException {
-        if (lock.isOpen()) {
-            lock.close();
-            LOCKED.remove(lockFile);
-        }
+        lock.close();
     }
 }

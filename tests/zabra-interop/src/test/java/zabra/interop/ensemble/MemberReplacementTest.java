@@ -83,7 +83,7 @@ class MemberReplacementTest {
                                 + "; "
                                 + kills
                                 + " kills; longest time without a write "
-                                + canary.summary().application().longestOutageMillis()
+                                + canary.summary().at().application().longestOutageMillis()
                                 + " ms");
             }
             // All are asked for what was written.
@@ -93,7 +93,7 @@ class MemberReplacementTest {
                 }
             }
             ensemble.awaitAll();
-            assertThat(canary.summary().application().writes()).isPositive();
+            assertThat(canary.summary().at().application().writes()).isPositive();
             assertThat(canary.summary().isBroken()).isFalse();
             admin.close();
             System.out.println(load.check());
@@ -106,7 +106,7 @@ class MemberReplacementTest {
         List<String> servers = ensemble.ports().stream().map(port -> "127.0.0.1:" + port).toList();
         return CanaryRun.start(
                 new Connector(Socket::new, false, Optional.empty()),
-                StateFile.openIn(directory, "/canary", servers),
+                StateFile.open(directory.resolve("canary.json"), "/canary", servers),
                 CANARY_RATE,
                 event -> {
                     if (event instanceof Event.Broken) {

@@ -1,0 +1,177 @@
+package zabra.bench.canary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Joins the parts that count and measure. They begin with the history of the earlier runs. */
+final class Observations {
+    private static final long SHOWN_PAUSE_MICROS = 1_000_000;
+
+    final AwakeClock clock;
+    final Verdict verdict = new Verdict();
+    final Periods periods;
+    final Voters voters;
+    final Predecessors predecessors;
+    final Outages outages;
+    final Tally tally;
+
+    private final Canary.Plan plan;
+    private final Consumer<Event> events;
+    private final Timeline timeline;
+    private final Findings findings;
+    private final History.Span start;
+
+    Observations(Canary.Plan plan, Probes probes, Host host, Consumer<Event> events) {
+        History past = plan.past();
+        this.plan = plan;
+        this.events = events;
+        clock = new AwakeClock(host, past.span());
+        long resolutionMicros = Outages.OUTAGE_MICROS_MIN + Pacer.blindMicros(plan.rate());
+        start = clock.span(Math.max(past.span().resolutionMillis(), resolutionMicros / 1_000));
+        timeline = new Timeline(past.timeline());
+        periods = new Periods(past.products(), plan.servers(), clock, events);
+        voters = new Voters(plan.servers().size(), past.voters(), host::voters);
+        predecessors = new Predecessors(probes, past.found().seeksPredecessor());
+        outages =
+                new Outages(
+                        past.places(),
+                        plan.servers(),
+                        clock,
+                        timeline,
+                        periods,
+                        voters::areMissed,
+                        events);
+        tally = new Tally(past.traffic(), clock, timeline, periods);
+        findings = new Findings(past.found(), clock, verdict, host::save, events);
+        if (past.hasBegun()) {
+            timeline.mark(
+                    Timeline.PAUSED, 1_000 * past.span().durationMillis(), clock.elapsedMicros());
+        }
+    }
+
+    void onPause(long micros) {
+        if (micros >= SHOWN_PAUSE_MICROS) {
+            timeline.mark(Timeline.PAUSED, clock.elapsedMicros() - micros, clock.elapsedMicros());
+            events.accept(new Event.Paused(clock.wallMillis(), micros / 1_000));
+        }
+    }
+
+    void onTick() {
+        outages.onTick();
+        if (outages.takeBlindTime()) {
+            report(
+                    notice(
+                            Gap.ENSEMBLE,
+                            "For a time the canary's servers took no writes, and --server lacked"
+                                    + " the other voters."));
+        }
+    }
+
+    void report(Event finding) {
+        if (finding instanceof Event.Broken) {
+            periods.present().broken++;
+            timeline.mark(Timeline.BROKEN, clock.elapsedMicros(), clock.elapsedMicros());
+        }
+        findings.report(finding);
+    }
+
+    Event.Notice notice(Gap gap, String message) {
+        return new Event.Notice(clock.wallMillis(), gap, message);
+    }
+
+    /**
+     * @param isCurrent whether a session has seen the present data, and its server still answers
+     * @param awaitsProducts whether the servers have yet to answer the question for their products
+     */
+    Summary summary(Checker checker, boolean isCurrent, boolean awaitsProducts) {
+        History.Span span = clock.span(start.resolutionMillis());
+        History.Found found = findings.stored(predecessors.isSeeking());
+        List<String> unchecked =
+                outages.servers.stream()
+                        .filter(each -> !each.hasWritten())
+                        .map(each -> each.name)
+                        .toList();
+        long durationMillis = span.durationMillis() - start.durationMillis();
+        return new Summary(
+                span,
+                new Summary.Run(
+                        durationMillis,
+                        durationMillis - (span.pausedMillis() - start.pausedMillis()),
+                        found.proofs().isEmpty() && (awaitsProducts || awaitsCheck(checker, found)),
+                        plan.remembered().reversed().stream().findFirst(),
+                        checker.lastWrites(),
+                        unchecked),
+                tally.summary(),
+                found,
+                gaps(checker, isCurrent, found, unchecked),
+                outages.summary(),
+                periods.running(),
+                periodsSoFar());
+    }
+
+    private boolean awaitsCheck(Checker checker, History.Found found) {
+        if (outages.servers.stream().anyMatch(each -> !each.hasWritten() && !each.isOut())) {
+            return true;
+        }
+        boolean isRefused = found.gaps().stream().anyMatch(each -> each.gap() == Gap.REFUSED);
+        return outages.ensemble.hasWritten()
+                && !isRefused
+                && (checker.missesZnode()
+                        || predecessors.isSeeking()
+                        || !voters.hasAsked()
+                        || !neverChecked(found).isEmpty());
+    }
+
+    private static List<String> neverChecked(History.Found found) {
+        return found.guarantees().stream()
+                .filter(each -> each.checks() == 0)
+                .map(each -> '"' + each.guarantee().text() + '"')
+                .toList();
+    }
+
+    /** The gaps that stay, and then the gaps that a later check can close. */
+    private List<Event.Notice> gaps(
+            Checker checker, boolean isCurrent, History.Found found, List<String> unchecked) {
+        List<Event.Notice> gaps = new ArrayList<>(found.gaps());
+        if (!unchecked.isEmpty()) {
+            String servers = String.join(", ", unchecked);
+            gaps.add(
+                    notice(
+                            Gap.SERVERS,
+                            "In this run no write was acknowledged at " + servers + "."));
+        }
+        if (checker.missesZnode()) {
+            gaps.add(
+                    notice(Gap.LAST_WRITES, plan.znode() + " is gone, and the reason is unknown."));
+        } else if (!isCurrent) {
+            gaps.add(notice(Gap.LAST_WRITES, "No server takes the canary's writes now."));
+        }
+        if (predecessors.isSeeking()) {
+            gaps.add(notice(Gap.EARLIER_WRITES, "Its search for a lost state file has not ended."));
+        }
+        voters.gap().ifPresent(message -> gaps.add(notice(Gap.ENSEMBLE, message)));
+        if (!neverChecked(found).isEmpty()) {
+            String guarantees = String.join(", ", neverChecked(found));
+            gaps.add(notice(Gap.GUARANTEES, "No reply has tested " + guarantees + " yet."));
+        }
+        return gaps;
+    }
+
+    private List<Summary.Period> periodsSoFar() {
+        return periods.summary(outages.ensemble.openMillis(), outages.application.openMillis());
+    }
+
+    History history() {
+        List<Summary.Place> places = outages.summary().all();
+        List<String> names = places.stream().map(Summary.Place::place).toList();
+        return new History(
+                clock.span(start.resolutionMillis()),
+                tally.stored(),
+                findings.stored(predecessors.isSeeking()),
+                places,
+                voters.count(),
+                periods.stored(periodsSoFar()),
+                timeline.stored(names::contains));
+    }
+}
