@@ -70,10 +70,7 @@ final class CanaryChart {
     private String draw() {
         text(MARGIN, y, "font-size=\"18\" " + BOLD, CanaryText.headline(run));
         y += 6;
-        paragraph(
-                "Applications keep shared data on a group of servers, and stand still while they"
-                    + " cannot write there. The canary is a test program that writes all the time,"
-                    + " and checks guarantees such as \"no acknowledged write is lost\".");
+        paragraph(String.join(" ", CanaryText.INTRODUCTION));
         paragraph(CanaryText.extent(run) + " " + CanaryText.resolution(run));
         CanaryText.reasons(run).forEach(this::paragraph);
         comparison();

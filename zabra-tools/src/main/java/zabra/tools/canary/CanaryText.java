@@ -26,6 +26,14 @@ public final class CanaryText {
     private static final Dates MINUTE =
             new Dates(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT));
 
+    /** For a reader who knows neither product. */
+    static final List<String> INTRODUCTION =
+            List.of(
+                    "Applications keep shared data on a group of servers, the ensemble, and wait"
+                            + " while they cannot write there.",
+                    "The canary is a test program that writes all the time, and checks guarantees"
+                            + " such as \"no acknowledged write is lost\".");
+
     private CanaryText() {}
 
     /** The first lines of a run, with what the earlier runs have found. */
@@ -133,7 +141,7 @@ public final class CanaryText {
         List<List<String>> rows = Comparison.rows(run);
         Table products = new Table(0, rows.getFirst());
         rows.stream().skip(1).forEach(products::add);
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(INTRODUCTION);
         lines.add(extent(run));
         lines.add(
                 "%s requests, %s without a reply. %s"
