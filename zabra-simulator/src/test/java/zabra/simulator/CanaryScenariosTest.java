@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import zabra.bench.canary.Canary;
+import zabra.bench.canary.Event;
 import zabra.bench.canary.Gap;
 import zabra.bench.canary.History;
 import zabra.bench.canary.Result;
@@ -54,6 +55,7 @@ final class CanaryScenariosTest {
     private static final class Site {
         final ScriptedEnsemble ensemble;
         final Dice dice;
+        final List<Event> events = new ArrayList<>();
 
         /** The number of requests, every 10 ms. */
         final List<Long> sent = new ArrayList<>();
@@ -72,7 +74,9 @@ final class CanaryScenariosTest {
             String run = "run" + ++processes;
             var plan =
                     new Canary.Plan(servers, znode, run, 20, stored.lastWrites(), stored.history());
-            process = new CanaryProcess(ensemble.world(), plan, Duration.ofSeconds(30), 0, _ -> {});
+            process =
+                    new CanaryProcess(
+                            ensemble.world(), plan, Duration.ofSeconds(30), 0, events::add);
         }
 
         Summary summary() {
@@ -256,6 +260,7 @@ final class CanaryScenariosTest {
         assertThat(site.summary().gaps())
                 .singleElement()
                 .matches(gap -> gap.gap() == Gap.ENSEMBLE && gap.message().contains("only 1"));
+        assertThat(site.events).hasAtLeastOneElementOfType(Event.Notice.class);
         follower.pause(5_000_000);
         site.ensemble.run(6_000);
         assertThat(site.summary().at().servers().getFirst().outages()).isOne();

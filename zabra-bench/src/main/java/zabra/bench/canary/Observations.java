@@ -2,6 +2,7 @@ package zabra.bench.canary;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Joins the parts that count and measure. They begin with the history of the earlier runs. */
@@ -21,6 +22,9 @@ final class Observations {
     private final Timeline timeline;
     private final Findings findings;
     private final History.Span start;
+
+    /** Why the canary cannot speak for the whole ensemble, as it has last said. */
+    private Optional<String> announced = Optional.empty();
 
     Observations(Canary.Plan plan, Probes probes, Host host, Consumer<Event> events) {
         History past = plan.past();
@@ -59,6 +63,12 @@ final class Observations {
 
     void onTick() {
         outages.onTick();
+        // The user should not learn this only from the summary, after a week.
+        Optional<String> unseen = voters.hasAsked() ? voters.gap() : Optional.empty();
+        if (!unseen.equals(announced)) {
+            announced = unseen;
+            unseen.ifPresent(message -> events.accept(notice(Gap.ENSEMBLE, message)));
+        }
         if (outages.takeBlindTime()) {
             report(
                     notice(
