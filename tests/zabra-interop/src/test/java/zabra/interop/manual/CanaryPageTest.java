@@ -39,7 +39,7 @@ final class CanaryPageTest {
             server.start(ServerKind.REFERENCE, OPTIONS);
 
             ShownOutput.of("canary.md", "lost")
-                    .varying("(?<=canary/)\\w+", "\"\\w+ \\d+\"", "version \\d+")
+                    .varying("(?<=canary/)[\\w-]+", "\"\\w+ \\d+\"", "version \\d+")
                     .check(canary(server, 3));
         }
     }
@@ -51,6 +51,7 @@ final class CanaryPageTest {
                                 "canary",
                                 "--server=127.0.0.1:" + server.port(),
                                 "--state=" + directory.resolve("state.json"),
+                                "--rate=200",
                                 "--duration=1ms"));
         assertThat(run.code()).as(run.output()).isEqualTo(exitCode);
         return run.output();
