@@ -26,7 +26,8 @@ public final class Timeline {
         static final Writes NONE = new Writes(0, 0, 0);
 
         static Writes of(long count, long typicalMicros, long maxMicros) {
-            return new Writes(count, count * StrictMath.log(Math.max(1, typicalMicros)), maxMicros);
+            return new Writes(
+                    count, count * StrictMath.log((double) Math.max(1, typicalMicros)), maxMicros);
         }
 
         Writes plus(Writes other) {

@@ -56,15 +56,15 @@ final class CanaryChart {
     private CanaryChart(Summary run, History history) {
         this.run = run;
         this.history = history;
-        columnWidth = x(history.timeline().columnMicros() / 1e3);
+        columnWidth = x(history.timeline().columnMicros()) / 1_000;
     }
 
     static String svg(Summary run, History history) {
         return new CanaryChart(run, history).draw();
     }
 
-    private double x(double millis) {
-        return PLOT * millis / run.span().durationMillis();
+    private double x(long millis) {
+        return (double) PLOT * millis / run.span().durationMillis();
     }
 
     private String draw() {
