@@ -34,9 +34,6 @@ public final class JournalThread {
     private BiConsumer<DurableStep, StepResult> performed;
     private volatile boolean stopping;
 
-    /** Whether the thread has asked for short time slices. */
-    private boolean prompt;
-
     /**
      * @param steps for the same log
      * @param warnMillis a longer sync logs a warning
@@ -106,7 +103,6 @@ public final class JournalThread {
      * because the JVM compiles a running loop only after some 60,000 rounds.
      */
     private boolean workOrWait() throws IOException, InterruptedException {
-        hurry();
         // Read the flag first, so that the writer sees all that was flushed before the stop.
         boolean stop = stopping;
         if (writer.work()) {
@@ -120,14 +116,6 @@ public final class JournalThread {
             throw new InterruptedException();
         }
         return true;
-    }
-
-    /** Asks for short time slices, so that the thread gets a core soon after a sync. */
-    private void hurry() {
-        if (!prompt && ThreadUrgency.isLinked()) {
-            prompt = true;
-            ThreadUrgency.prompt();
-        }
     }
 
     private final class Host implements LogHost {

@@ -52,9 +52,6 @@ public final class SnapshotThread implements SnapshotPort, Executor {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Thread thread;
 
-    /** Whether the thread's priority was lowered. */
-    private boolean yielding;
-
     /** Images that are to be written. */
     private final AtomicInteger waiting = new AtomicInteger();
 
@@ -167,7 +164,6 @@ public final class SnapshotThread implements SnapshotPort, Executor {
                 Job job = queue.poll(wait, TimeUnit.NANOSECONDS);
                 if (job == null) {
                     PageCache.link();
-                    ThreadUrgency.link();
                 } else if (job.image != null) {
                     write(job);
                     held.remove(job.image);
@@ -198,14 +194,6 @@ public final class SnapshotThread implements SnapshotPort, Executor {
         return nextPurge == Long.MAX_VALUE ? Long.MAX_VALUE : nextPurge - System.nanoTime();
     }
 
-    private void yieldToOthers() {
-        if (!yielding) {
-            yielding = true;
-            ThreadUrgency.link();
-            ThreadUrgency.yielding();
-        }
-    }
-
     private long noteProgress() {
         long now = System.nanoTime();
         progressNanos = now;
@@ -221,7 +209,6 @@ public final class SnapshotThread implements SnapshotPort, Executor {
 
     private void write(Job job) {
         StateImage image = job.image;
-        yieldToOthers();
         long start = System.nanoTime();
         StateImage paced = new PacedImage(image, this::noteProgress, this::rest);
         long bytes;
