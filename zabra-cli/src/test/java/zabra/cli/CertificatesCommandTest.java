@@ -7,9 +7,16 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyFactory;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.security.spec.ECPrivateKeySpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,5 +166,56 @@ final class CertificatesCommandTest {
         assertThat(run("").code()).isZero();
         Files.delete(home.resolve("certs/ca.key"));
         assertThat(run("").err()).contains("only one of ca.crt and ca.key");
+    }
+
+    /** The last bytes of a key are its public point, as in the certificate. */
+    private boolean hasPublicKey(String key, String certificate) throws Exception {
+        String point = HexFormat.of().formatHex(read(certificate).getPublicKey().getEncoded());
+        return HexFormat.of()
+                .formatHex(keyBytes(key))
+                .endsWith(point.substring(point.length() - 130));
+    }
+
+    private byte[] keyBytes(String file) throws IOException {
+        return Base64.getMimeDecoder()
+                .decode(Files.readString(home.resolve("certs/" + file)).split("-----", -1)[2]);
+    }
+
+    @Test
+    void eachKeyHasItsPublicKeyAndARenewalAddsItToAnOldFile() throws Exception {
+        run("", "--client=alice");
+        Map<String, String> keys =
+                Map.of(
+                        "ca.key",
+                        "ca.crt",
+                        "server/tls.key",
+                        "server/tls.crt",
+                        "alice/client.pem",
+                        "alice/tls.crt");
+        KeyFactory factory = KeyFactory.getInstance("EC");
+        for (String key : keys.keySet()) {
+            assertThat(hasPublicKey(key, keys.get(key))).as(key).isTrue();
+            var parsed =
+                    (ECPrivateKey) factory.generatePrivate(new PKCS8EncodedKeySpec(keyBytes(key)));
+            byte[] old =
+                    factory.generatePrivate(new ECPrivateKeySpec(parsed.getS(), parsed.getParams()))
+                            .getEncoded();
+            Files.writeString(
+                    home.resolve("certs/" + key),
+                    "-----BEGIN PRIVATE KEY-----\n"
+                            + Base64.getMimeEncoder().encodeToString(old)
+                            + "\n-----END PRIVATE KEY-----\n");
+            assertThat(hasPublicKey(key, keys.get(key))).as(key).isFalse();
+        }
+        var shared = PosixFilePermissions.fromString("rw-r-----");
+        Files.setPosixFilePermissions(home.resolve("certs/server/tls.key"), shared);
+
+        assertThat(again("--renew").code()).isZero();
+
+        for (String key : keys.keySet()) {
+            assertThat(hasPublicKey(key, keys.get(key))).as(key).isTrue();
+        }
+        assertThat(Files.getPosixFilePermissions(home.resolve("certs/server/tls.key")))
+                .isEqualTo(shared);
     }
 }

@@ -81,6 +81,10 @@ record Authority(X509Certificate certificate, PrivateKey key) {
                 keys.getPrivate());
     }
 
+    KeyPair keys() {
+        return new KeyPair(certificate.getPublicKey(), key);
+    }
+
     /** Whether the key belongs to the certificate. */
     boolean hasItsKey() throws GeneralSecurityException {
         Signature check = Signature.getInstance(SIGNATURE);
@@ -101,11 +105,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
 
     /** The same name, key, key identifier and dates, so that the certificates below stay valid. */
     Authority signedAgain() throws GeneralSecurityException {
-        return selfSigned(
-                certificate.getSubjectX500Principal(),
-                new KeyPair(certificate.getPublicKey(), key),
-                ownKeyId(),
-                ownValidity());
+        return selfSigned(certificate.getSubjectX500Principal(), keys(), ownKeyId(), ownValidity());
     }
 
     /** The certificate ends with the authority's at the latest. */

@@ -35,7 +35,7 @@ final class AuthorityFiles {
     static void create(Path directory, Instant now) throws IOException, GeneralSecurityException {
         Authority first = Authority.create(now);
         Files.createDirectories(directory);
-        PemFiles.writeKey(directory.resolve("ca.key"), first.key());
+        PemFiles.writeKey(directory.resolve("ca.key"), first.keys());
         PemFiles.write(directory.resolve("ca.crt"), List.of(first.certificate()));
     }
 
@@ -79,9 +79,17 @@ final class AuthorityFiles {
                         .toList());
     }
 
+    /** Rewrites the keys of release 0.6.0 and earlier, which strict readers refuse. */
+    void completeKeys() throws IOException, GeneralSecurityException {
+        PemFiles.completeKey(key, signer.certificate());
+        if (Files.exists(nextKey)) {
+            PemFiles.completeKey(nextKey, trusted.getLast());
+        }
+    }
+
     void addNext(Instant now) throws IOException, GeneralSecurityException {
         Authority next = Authority.create(now);
-        PemFiles.writeKey(nextKey, next.key());
+        PemFiles.writeKey(nextKey, next.keys());
         trust(List.of(signer.certificate(), next.certificate()));
     }
 

@@ -84,9 +84,10 @@ public final class CertificateDirectory {
         }
     }
 
-    /** Signs a faulty authority again. */
+    /** Signs a faulty authority again, and rewrites its faulty keys. */
     public void renewAuthority() throws IOException {
         try {
+            authorities.completeKeys();
             if (hasFaultyAuthority()) {
                 authorities.signAgain();
                 authorityState = "renewed";
@@ -209,7 +210,7 @@ public final class CertificateDirectory {
         try {
             if (!Files.exists(file)) {
                 KeyPair keys = Authority.newKeys();
-                PemFiles.writeKey(own.resolve("tls.key"), keys.getPrivate());
+                PemFiles.writeKey(own.resolve("tls.key"), keys);
                 return sign(wanted, keys, validity, "created");
             }
             X509Certificate old = readCertificate(file);
@@ -222,6 +223,7 @@ public final class CertificateDirectory {
                     && isSignedBy(List.of(authorities.signer().certificate()), old)) {
                 return entry(own, old, known, trustChanged ? "updated" : "kept");
             }
+            PemFiles.completeKey(own.resolve("tls.key"), old);
             Holder holder =
                     new Holder(
                             wanted.name(),
@@ -255,7 +257,7 @@ public final class CertificateDirectory {
         giveTrust(holder, authorities.trusted());
         if (holder.hosts().isEmpty()) {
             // ZooKeeper's Java client needs the key and the certificate in one file.
-            PemFiles.writeKey(own.resolve("client.pem"), keys.getPrivate(), certificate);
+            PemFiles.writeKey(own.resolve("client.pem"), keys, certificate);
         }
         PemFiles.write(own.resolve("tls.crt"), List.of(certificate));
         return entry(own, certificate, holder.hosts(), state);
