@@ -99,12 +99,7 @@ replicas changes. The servers reload the live keys themselves, unless these keys
 */}}
 {{- define "zabra.configOfPods" -}}
 {{- $config := include "zabra.config" . -}}
-{{- $min := regexFind "\nminSessionTimeout=[1-9]\\d*\n" $config | regexFind "\\d+" | int -}}
-{{- $max := regexFind "\nmaxSessionTimeout=[1-9]\\d*\n" $config | regexFind "\\d+" | int -}}
 {{- /* A line with a space before its key matches no expression. */ -}}
-{{- if or (not $min) (gt $min $max) -}}
-{{- $config = regexReplaceAll "\n((min|max)SessionTimeout=)" $config "\n ${1}" -}}
-{{- end -}}
 {{- if or (not (include "zabra.hasLogins" .)) (contains "\nenforce.auth." $config) -}}
 {{- $config = replace "\nsessionRequireClientSASLAuth=true" "\n sessionRequireClientSASLAuth=true" $config -}}
 {{- end -}}

@@ -157,9 +157,10 @@ final class ConfigTest {
             delimiter = '|',
             value = {
                 "config: {maxClientCnxns: 200, maxCnxns: 900, jute.maxbuffer: 4194304} | false",
-                "config: {maxSessionTimeout: 90000, 4lw.commands.whitelist: '*'} | false",
+                "config: {4lw.commands.whitelist: '*'} | false",
+                "config: {maxSessionTimeout: 90000} | true",
                 "config: {maxClientCnxns: many} | true",
-                "config: {minSessionTimeout: 90000} | true",
+                "config: {minSessionTimeout: 20000} | true",
                 "config: {member.admit: listed} | false",
                 "config: {enforce.auth.enabled: true} | true",
                 "config: {sessionRequireClientSASLAuth: true} | true",

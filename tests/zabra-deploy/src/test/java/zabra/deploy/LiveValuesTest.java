@@ -180,15 +180,13 @@ final class LiveValuesTest {
         assertThat(rolledOut)
                 .allMatch(key ->
                         key.matches(
-                                "enforce\\.auth.*|quorum\\.auth.*|sslQuorum|.*portUnification"));
+                                "enforce\\.auth.*|quorum\\.auth.*|sslQuorum|.*portUnification|m..SessionTimeout"));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "",
-                "config: {minSessionTimeout: -1}",
-                "config: {maxSessionTimeout: '0x2000'}",
                 "config: {enforce.auth.schemes: ''}",
                 "config: {enforce.auth.enabled: 'TRUE', enforce.auth.schemes: digest}",
                 "{auth: {usersSecret: users, required: true}, config: {enforce.auth.enabled: true}}"
@@ -198,8 +196,6 @@ final class LiveValuesTest {
                 values,
                 cases(
                         List.of(
-                                "minSessionTimeout",
-                                "maxSessionTimeout",
                                 "sessionRequireClientSASLAuth",
                                 "enforce.auth.enabled",
                                 "enforce.auth.schemes")));
