@@ -451,4 +451,61 @@ final class ReloadCommandTest {
         site.writeJaas("user_alice=secret", members, own);
         return site.reload("", "--all");
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3, true", "3, false"})
+    void anAdministratorReloadsHerOwnNewPassword(int servers, boolean othersReachable)
+            throws Exception {
+        site = new ReloadSite(home, servers);
+        if (!othersReachable) {
+            site.servers.removeClientPortsFromLines();
+        }
+        site.start(JAAS + "load.administrators=sasl:alice");
+        try (ZabraClient other = site.logIn("alice", "secret")) {
+            other.get("/zookeeper/zabra/limits").await();
+            site.writeJaas("user_alice=new", "", "");
+
+            Run run =
+                    Run.of(
+                            "reload",
+                            "--all",
+                            "--yes",
+                            "--server=" + site.servers.address(1),
+                            "--client-configuration=" + home + "/client.properties");
+
+            assertExit(0, run, "new passwords: alice");
+            assertThat(run.out().lines().filter(line -> line.matches("applied .*new passwords.*")))
+                    .as(run.out())
+                    .hasSize(servers);
+            assertThat(ReloadSite.eventually(() -> other.state() != SessionState.CONNECTED))
+                    .isTrue();
+        }
+        try (ZabraClient again = site.logIn("alice", "new")) {
+            again.get("/zookeeper/zabra/limits").await();
+        }
+    }
+
+    @Test
+    void aSmallerRightDoesNotKeepALargerOneAlive() throws Exception {
+        String key = "SASLAuthenticationProvider.superPassword";
+        start(1, JAAS + "load.administrators=ip:127.0.0.1 " + key + "=secret");
+        try (ZabraClient client = site.logIn("super", "secret")) {
+            client.get("/").await();
+
+            assertExit(0, site.reload(key, "--yes"), "the reload disconnects the client");
+
+            assertThat(ReloadSite.eventually(() -> client.state() != SessionState.CONNECTED))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void theCheckNamesAByteOrderMarkInTheJaasFile() throws Exception {
+        site = new ReloadSite(home, 1);
+        site.set(JAAS);
+        Path jaas = home.resolve("jaas.conf");
+        Files.writeString(jaas, "\uFEFF" + Files.readString(jaas));
+
+        assertExit(0, site.servers.runLocally("server --check"), "begins with a byte-order mark");
+    }
 }

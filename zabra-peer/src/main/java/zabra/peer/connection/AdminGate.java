@@ -36,6 +36,9 @@ final class AdminGate {
     /** For the request that waits; null until it has come. */
     private AdminRequests.Answer answer;
 
+    /** Whether the connection ends with that answer. */
+    private boolean ending;
+
     /** The number of paths in {@code /zookeeper} of the request that was inspected last. */
     private int systemParts;
 
@@ -190,11 +193,20 @@ final class AdminGate {
             new Stat(0, 0, 0, 0, 0, 0, 0, 0, data.length, 0, 0).write(out);
         }
         out.endFrame(frame);
-        answer = null;
+        replied();
     }
 
-    /** The request was refused after all, because the client's rights have changed. */
-    void forgetAnswer() {
+    /** The request has its reply. That may be a refusal, if the client's rights have changed. */
+    void replied() {
         answer = null;
+        if (ending) {
+            connection.close(CloseReason.LAST_REPLY);
+        }
+    }
+
+    /** Makes the reply to the waiting request the last one. Returns false if no request waits. */
+    boolean endAfterAnswer() {
+        ending = answer != null || connection.waits.has(WaitReason.REPORT);
+        return ending;
     }
 }

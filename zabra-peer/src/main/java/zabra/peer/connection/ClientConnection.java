@@ -347,6 +347,13 @@ public final class ClientConnection implements ClientHandle.Connection {
         close(CloseReason.ABORTED);
     }
 
+    /** The same, but an operation that is running gets its reply. It may be the cause. */
+    public void closeAfterReport() {
+        if (!dispatcher.admin.endAfterAnswer()) {
+            closeConnection();
+        }
+    }
+
     /** Ends the session. The client gets no reply to that, because it has not asked. */
     void expire(EndedSessions.Reason reason, String detail) {
         if (state == ConnectionState.OPEN) {

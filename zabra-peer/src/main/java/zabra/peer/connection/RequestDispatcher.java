@@ -48,7 +48,7 @@ final class RequestDispatcher implements FrameInput.Owner {
     private final FlowControl flow;
     private final ReplySender sender;
     private final Admission admission;
-    private final AdminGate admin;
+    final AdminGate admin;
     private final AccessGate access;
     private final ReadRounds.Ticket round;
 
@@ -233,9 +233,9 @@ final class RequestDispatcher implements FrameInput.Owner {
         if (!mayAnswerNow()) {
             return Verdict.WAIT;
         }
-        admin.forgetAnswer();
         ReplyFrames.writeReply(lane.out, xid, context.replica.lastZxid(), error);
         account(0);
+        admin.replied();
         return Verdict.ANSWERED;
     }
 

@@ -211,6 +211,12 @@ public final class AdminClient implements ReportSource, AutoCloseable {
                         .orElse("");
     }
 
+    /** Whether calls to other members have needed the session with this one. */
+    public boolean relaysThrough(long sid) {
+        return working.containsValue(throughMember)
+                && sessions.accepted().filter(each -> each.isWith(sid)).isPresent();
+    }
+
     /** Whether this is the id of the local server, as far as that server has answered. */
     public boolean isLocal(long sid) {
         return local.filter(route -> route.isOwn(sid)).isPresent();

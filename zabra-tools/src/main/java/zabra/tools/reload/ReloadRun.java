@@ -2,11 +2,13 @@ package zabra.tools.reload;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Call;
 import zabra.admin.operations.Operations;
@@ -59,10 +61,10 @@ public final class ReloadRun {
      */
     public List<Reload> reload(AdminClient client, boolean confirmed, Consumer<Reload> progress)
             throws AdminException {
-        for (int i = 0; i < servers.size() && results.stream().allMatch(ReloadRun::isDone); i++) {
+        for (int i : order(client)) {
             reloading.acquireUninterruptibly();
             try {
-                if (stopped) {
+                if (stopped || !results.stream().allMatch(ReloadRun::isDone)) {
                     break;
                 }
                 Reload plan = checked.get(i);
@@ -82,6 +84,18 @@ public final class ReloadRun {
             }
         }
         return results();
+    }
+
+    /**
+     * A member that leads to the others comes last, because its reload may end the user's login.
+     */
+    private List<Integer> order(AdminClient client) {
+        return IntStream.range(0, servers.size())
+                .boxed()
+                .sorted(
+                        Comparator.comparing(
+                                i -> servers.get(i).filter(client::relaysThrough).isPresent()))
+                .toList();
     }
 
     /**

@@ -1,7 +1,6 @@
 package zabra.server.administration.control;
 
 import java.util.List;
-import java.util.Set;
 import zabra.network.client.LocalSocket;
 import zabra.protocol.Id;
 import zabra.tree.acl.Acls;
@@ -32,14 +31,6 @@ public record Caller(Origin origin, List<Id> identities, long sessionId, String 
 
     public static Caller user(List<Id> identities, long sessionId, String host) {
         return new Caller(Origin.USER, identities, sessionId, "/" + host + ":0");
-    }
-
-    Caller without(Set<Id> lapsed) {
-        return new Caller(
-                origin,
-                identities.stream().filter(id -> !lapsed.contains(id)).toList(),
-                sessionId,
-                address);
     }
 
     String host() {

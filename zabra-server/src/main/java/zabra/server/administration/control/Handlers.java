@@ -125,14 +125,11 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
     public void bindReload(Reloader reloader) {
         dispatcher.bind(
                 Operations.CHECK_RELOAD,
-                (_, caller) ->
-                        reloader.check((next, lapsed) -> keepsRight(caller.without(lapsed), next)));
+                (_, caller) -> reloader.check(next -> keepsRight(caller, next)));
         dispatcher.bind(
                 Operations.RELOAD,
                 (confirmation, caller) ->
-                        reloader.reload(
-                                confirmation,
-                                (next, lapsed) -> keepsRight(caller.without(lapsed), next)));
+                        reloader.reload(confirmation, next -> keepsRight(caller, next)));
         dispatcher.bind(Operations.PROVE_LINK, (sid, _) -> reloader.proveTo(sid));
     }
 

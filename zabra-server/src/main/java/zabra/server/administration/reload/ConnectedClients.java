@@ -66,7 +66,7 @@ public final class ConnectedClients {
                 LOG.info(
                         "Disconnecting {}, whose right as an administrator has ended",
                         Printable.line(connection.remoteAddress()));
-                listener.onLane(connection, ClientConnection::closeConnection);
+                listener.onLane(connection, ClientConnection::closeAfterReport);
             } else {
                 forecast.setRefused(connection, refusal(connection, used.get(), now));
             }

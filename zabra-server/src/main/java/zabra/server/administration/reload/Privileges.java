@@ -25,13 +25,15 @@ public record Privileges(Function<List<Id>, Predicate<List<Id>>> administrators)
     }
 
     /**
-     * Whether a client has a privilege that it could not get again.
+     * Whether a privilege of a client has lost its source, whatever others the client has.
      *
      * @param lapsed those of its identities that it could not prove again
      */
     boolean hasOutlived(ServerConfig config, List<Id> identities, Collection<Id> lapsed) {
         List<Id> left = identities.stream().filter(id -> !lapsed.contains(id)).toList();
         return SuperUsers.of(config.auth()).hasRemoved(left)
-                || (!lapsed.isEmpty() && has(config, identities) && !has(config, left));
+                || lapsed.contains(EVERY_SASL_USER)
+                // If everybody is an administrator, no identity is the source of that right.
+                || (has(config, List.copyOf(lapsed)) && !has(config, List.of()));
     }
 }

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import zabra.admin.reports.KeyChange;
 import zabra.network.sasl.SaslServers;
 import zabra.network.sasl.UserChanges;
-import zabra.protocol.Id;
 import zabra.server.serving.start.StartInputs;
 
 /** What a reload changes about the users in the JAAS file and in its {@code usersDirectory}. */
@@ -50,14 +49,6 @@ record UserReport(StartInputs before, StartInputs after) {
     private static String names(Set<String> users) {
         return users.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
                 + (users.size() > NAMES_MAX ? ", and " + (users.size() - NAMES_MAX) + " more" : "");
-    }
-
-    /** The identities for which an earlier login no longer counts. */
-    Set<Id> lapsed() {
-        UserChanges users = ofClients();
-        return Stream.concat(users.removed().stream(), users.replaced().stream())
-                .map(user -> before.logins().clients().orElseThrow().identities(user).getFirst())
-                .collect(Collectors.toSet());
     }
 
     /** A sentence for each new user whom the configuration has named before the user existed. */

@@ -13,6 +13,7 @@ import zabra.network.sasl.SaslOptions;
 import zabra.network.sasl.SaslServers;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
+import zabra.server.config.TextFile;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
 
@@ -88,6 +89,15 @@ public record ServerLogins(
      */
     public void describe(ServerConfig config, Consumer<String> notes, Consumer<String> warnings) {
         clients.ifPresent(own -> own.warnings().forEach(warnings));
+        config.auth()
+                .sasl()
+                .map(SaslOptions::jaasFile)
+                .filter(TextFile::beginsWithMark)
+                .ifPresent(file ->
+                        warnings.accept(
+                                file
+                                        + " begins with a byte-order mark, so Java does not find"
+                                        + " its first section. Save the file without the mark"));
         config.auth()
                 .sasl()
                 .filter(_ -> clients.isEmpty())
