@@ -86,6 +86,10 @@ public final class FileAccess {
         if (wanted.equals(Files.getAttribute(file, attribute, LinkOption.NOFOLLOW_LINKS))) {
             return true;
         }
+        // Root must give a file away, or its owner could not use it any more.
+        if (!OptionalCalls.areAllowed() && !belongsToRoot(file)) {
+            return false;
+        }
         try {
             Files.setAttribute(file, attribute, wanted, LinkOption.NOFOLLOW_LINKS);
             return true;

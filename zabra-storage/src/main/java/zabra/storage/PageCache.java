@@ -11,7 +11,7 @@ import java.nio.file.Path;
 
 /**
  * Asks the operating system to forget what it keeps in memory of a file. Where it has no such call,
- * or native calls are not allowed, nothing happens.
+ * or native or {@link OptionalCalls} are not allowed, nothing happens.
  *
  * <p>A log is written once and hardly ever read. Left alone it takes page after page of fresh
  * memory, which costs more time than the copying, most of all in a virtual machine whose host takes
@@ -69,7 +69,7 @@ public final class PageCache {
         // The numbers above are Linux's on these two.
         String arch = System.getProperty("os.arch");
         boolean known = arch.equals("amd64") || arch.equals("aarch64");
-        if (System.getProperty("os.name").equals("Linux") && known) {
+        if (System.getProperty("os.name").equals("Linux") && known && OptionalCalls.areAllowed()) {
             try {
                 linked = new PageCache();
             } catch (RuntimeException | LinkageError e) {
