@@ -9,10 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.admin.operations.Operations;
 import zabra.admin.survey.ReportSource;
+import zabra.admin.survey.Survey;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.network.sasl.SaslServers;
+import zabra.network.threads.Work;
 import zabra.network.tls.Certificates;
 import zabra.peer.Peer;
 import zabra.peer.exchange.TreeLock;
@@ -78,6 +80,7 @@ import zabra.server.views.admin.AdminAccess;
 import zabra.server.views.admin.AdminPages;
 import zabra.server.views.jmx.ServerBeans;
 import zabra.server.views.words.FourLetterWords;
+import zabra.storage.OptionalCalls;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.X509AuthProvider;
 
@@ -256,6 +259,9 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(events::close);
         boolean started = false;
         try {
+            parts.push(Work.reserve(config.ensemble().isPresent()));
+            Survey.useThreads(Work.ASK, Work.AWAIT);
+            OptionalCalls.avoidUnderAFilter();
             ZabraServer server = new ZabraServer(config, environment, events, parts);
             assembled.accept(server);
             server.begin();

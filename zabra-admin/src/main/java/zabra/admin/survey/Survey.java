@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -17,7 +18,21 @@ import zabra.admin.operations.AdminException;
  * The steps that every survey of the members shares. The caller's question chooses the protocol.
  */
 public final class Survey {
+    private static volatile Executor askers = Thread::startVirtualThread;
+    private static volatile Executor awaited = askers;
+
     private Survey() {}
+
+    /**
+     * A server names threads that have started in advance. A command keeps virtual threads.
+     *
+     * @param forAll for the questions of {@link #start} and {@link #askAll}
+     * @param forOne for those of {@link #within} and {@link #await}, which the others may call
+     */
+    public static void useThreads(Executor forAll, Executor forOne) {
+        askers = forAll;
+        awaited = forOne;
+    }
 
     /** Asks all members at once, and returns the answers in the members' order. */
     public static <M, A> List<A> askAll(Collection<M> members, Function<M, A> question) {
@@ -35,12 +50,14 @@ public final class Survey {
 
     /** Returns {@code silence} if the answer takes too long. */
     public static <A> A within(long millis, A silence, Supplier<A> question) {
-        return start(question).completeOnTimeout(silence, millis, TimeUnit.MILLISECONDS).join();
+        return CompletableFuture.supplyAsync(question, awaited)
+                .completeOnTimeout(silence, millis, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Asks on another thread, because a server that is down takes seconds. */
     public static <A> CompletableFuture<A> start(Supplier<A> question) {
-        return CompletableFuture.supplyAsync(question, Thread.ofVirtual().name("zabra-ask")::start);
+        return CompletableFuture.supplyAsync(question, askers);
     }
 
     /** Makes a reply. */
@@ -51,7 +68,7 @@ public final class Survey {
     /** Fails if the reply takes too long. The question then goes on. */
     public static <A> A await(long millis, Question<A> question) throws AdminException {
         FutureTask<A> task = new FutureTask<>(question::ask);
-        Thread.ofVirtual().name("zabra-ask").start(task);
+        awaited.execute(task);
         try {
             return task.get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

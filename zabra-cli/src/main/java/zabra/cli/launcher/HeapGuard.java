@@ -1,9 +1,11 @@
 package zabra.cli.launcher;
 
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.threads.Work;
 import zabra.server.run.HeapMonitor;
 
 /**
@@ -23,7 +25,7 @@ final class HeapGuard implements HeapMonitor.Policy {
     /** While the heap is full, it is collected this often, or sooner after data was deleted. */
     private static final int COLLECT_SECONDS = 60;
 
-    private Thread collecting;
+    private FutureTask<?> collecting;
     private final HeapFreeRatio spare = new HeapFreeRatio();
     private boolean isFull;
 
@@ -41,14 +43,12 @@ final class HeapGuard implements HeapMonitor.Policy {
                             + " this server more memory",
                     used >> 20, max >> 20, ROOM_PERCENT);
 
-            collecting =
-                    Thread.ofVirtual()
-                            .name("zabra-heap")
-                            .start(() -> collectAfterDeletes(storedBytes, max / 50));
+            collecting = new FutureTask<>(() -> collectAfterDeletes(storedBytes, max / 50), null);
+            Work.BACKGROUND.execute(collecting);
         } else if (isFull && percent < ROOM_PERCENT) {
             isFull = false;
             LOG.warn("The heap has room again: {} of {} MiB", used >> 20, max >> 20);
-            collecting.interrupt();
+            collecting.cancel(true);
         }
         return isFull;
     }

@@ -8,12 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.threads.Work;
 
 /**
  * Asks DNS at each look-up. While DNS is slow or fails, a caller gets the last answer, and the
@@ -41,9 +40,6 @@ final class LastAnswers implements InetAddressResolver {
     private final long slowNanos;
     private final SequencedMap<String, Question<List<InetAddress>>> addresses = recentlyUsed();
     private final SequencedMap<String, Question<String>> names = recentlyUsed();
-    private final Executor threads =
-            Executors.newCachedThreadPool(
-                    Thread.ofPlatform().daemon().name("zabra-resolver-dns-", 0).factory());
 
     /**
      * @param slow how long a caller waits before it takes the last answer
@@ -122,7 +118,7 @@ final class LastAnswers implements InetAddressResolver {
                 if (running == null) {
                     running = new CompletableFuture<>();
                     startNanos = System.nanoTime();
-                    threads.execute(() -> run(lookUp));
+                    Work.DNS.execute(() -> run(lookUp));
                 }
                 answer = running.copy();
                 if (last != null) {

@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import zabra.network.client.EventLoops.LoopContext;
 import zabra.network.sasl.SaslServers;
+import zabra.network.threads.Work;
 import zabra.network.tls.ShownCertificate;
 import zabra.network.tls.TlsPort;
 import zabra.peer.connection.ClientConnection;
@@ -316,13 +317,13 @@ public final class ClientListener {
         return words;
     }
 
-    /** Answers on a thread of its own: some words read directories or walk all watches. */
+    /** Answers on another thread: some words read directories or walk all watches. */
     void answerWord(int word, long argument, Words.Sender sender, Consumer<byte[]> answer) {
         LOG.atLevel(words.changes(word) ? Level.INFO : Level.DEBUG)
                 .log("Processing {} command from {}", words.name(word), sender.address());
-        Thread.ofVirtual()
-                .name("zabra-word")
-                .start(() -> answer.accept(bytesOf(word, argument, sender)));
+        if (!Work.WORD.offer(() -> answer.accept(bytesOf(word, argument, sender)))) {
+            answer.accept(new byte[0]);
+        }
     }
 
     private byte[] bytesOf(int word, long argument, Words.Sender sender) {

@@ -139,6 +139,8 @@ public final class EventLoops {
                             () -> loop.execute(onWakeUp),
                             (task, millis) -> loop.schedule(task, millis, TimeUnit.MILLISECONDS));
             contexts.put(loop, new LoopContext(loop, lane[0]));
+            // Netty starts a thread with its first task. Later the machine may refuse a thread.
+            loop.execute(() -> {});
         }
     }
 

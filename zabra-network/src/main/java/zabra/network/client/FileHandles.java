@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
  * How many clients the process has file handles for. Some are left for logs, snapshots and other
  * servers: where none is free for the next log file, the server would have to end.
  */
-final class FileHandles {
+public final class FileHandles {
     /** Far more than a server opens beside its clients' connections. */
     private static final int RESERVE_MAX = 256;
 
@@ -23,7 +23,7 @@ final class FileHandles {
     /**
      * @param limit of open files; not positive where it is not known
      */
-    static int forClients(long limit) {
+    public static int forClients(long limit) {
         if (limit <= 0) {
             return Integer.MAX_VALUE;
         }

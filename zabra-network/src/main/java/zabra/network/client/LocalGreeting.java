@@ -10,6 +10,7 @@ import io.netty.handler.codec.LineBasedFrameDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
+import zabra.network.threads.Work;
 import zabra.network.timer.ChannelTimer;
 
 /**
@@ -82,9 +83,7 @@ final class LocalGreeting extends ChannelInboundHandlerAdapter {
                 return;
             }
             answering = true;
-            Thread.ofVirtual()
-                    .name("zabra-report")
-                    .start(() -> answer(context, text.substring(LocalSocket.CALL.length())));
+            Work.REPORT.execute(() -> answer(context, text.substring(LocalSocket.CALL.length())));
         }
 
         private void answer(ChannelHandlerContext context, String request) {

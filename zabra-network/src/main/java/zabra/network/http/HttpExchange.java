@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.threads.Workers;
 import zabra.network.tls.ShownCertificate;
 import zabra.tree.acl.ClientCertificate;
 
@@ -47,6 +48,7 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
     private static final String READING = "GET, HEAD";
 
     private final Map<String, HttpPage> pages;
+    private final Workers workers;
     private final IdleTimeout timeout;
     private final boolean secure;
     private final Optional<ShownCertificate> certificate;
@@ -67,10 +69,12 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
      */
     HttpExchange(
             Map<String, HttpPage> pages,
+            Workers workers,
             IdleTimeout timeout,
             boolean secure,
             Optional<ShownCertificate> certificate) {
         this.pages = pages;
+        this.workers = workers;
         this.timeout = timeout;
         this.secure = secure;
         this.certificate = certificate;
@@ -159,9 +163,9 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
                 body = new HttpBody(asking(ctx.channel(), HttpUtil.is100ContinueExpected(request)));
             }
             HttpCall call = call(ctx, request, uri);
-            Thread.ofVirtual()
-                    .name("zabra-page")
-                    .start(() -> send(ctx, answerOf(page, call), head, ""));
+            if (!workers.offer(() -> send(ctx, answerOf(page, call), head, ""))) {
+                ctx.close();
+            }
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
+import zabra.network.threads.Workers;
 import zabra.network.tls.TlsPort;
 
 /**
@@ -47,6 +48,7 @@ public final class HttpServer implements AutoCloseable {
     public int start(
             String what, HttpPortOptions port, Optional<TlsPort> tls, Map<String, HttpPage> pages)
             throws HttpBindException {
+        Accept accept = new Accept(tls, Map.copyOf(pages));
         ServerBootstrap bootstrap =
                 new ServerBootstrap()
                         .group(loop)
@@ -54,7 +56,7 @@ public final class HttpServer implements AutoCloseable {
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .option(ChannelOption.SO_BACKLOG, 128)
                         .childOption(ChannelOption.TCP_NODELAY, true)
-                        .childHandler(new Accept(tls, Map.copyOf(pages)));
+                        .childHandler(accept);
         ChannelFuture binding = bootstrap.bind(port.address()).awaitUninterruptibly();
         if (!binding.isSuccess()) {
             throw new HttpBindException(
@@ -67,6 +69,8 @@ public final class HttpServer implements AutoCloseable {
                             + "; choose another port, or stop the process that uses this one",
                     binding.cause());
         }
+        accept.workers.reserve();
+        binding.channel().closeFuture().addListener(_ -> accept.workers.release());
         bound.add(binding.channel());
         return ((InetSocketAddress) binding.channel().localAddress()).getPort();
     }
@@ -82,6 +86,9 @@ public final class HttpServer implements AutoCloseable {
     private final class Accept extends ChannelInitializer<Channel> {
         private final Optional<TlsPort> tls;
         private final Map<String, HttpPage> pages;
+
+        /** Each port has its own, so that slow pages of another port do not delay a probe. */
+        private final Workers workers = new Workers("zabra-page", 2, limits.connectionsMax());
 
         /** In the order in which they came. */
         private final SequencedSet<Channel> open = new LinkedHashSet<>();
@@ -106,7 +113,8 @@ public final class HttpServer implements AutoCloseable {
             IdleTimeout timeout = new IdleTimeout(accepted, limits.lifeMillis());
             TlsPort.Arrivals pipeline =
                     (channel, secure, certificate) -> {
-                        var exchange = new HttpExchange(pages, timeout, secure, certificate);
+                        var exchange =
+                                new HttpExchange(pages, workers, timeout, secure, certificate);
                         channel.pipeline().addLast(codec(), exchange);
                     };
             if (tls.isPresent()) {

@@ -2,11 +2,11 @@ package zabra.network.quorum;
 
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.sasl.QuorumLogins;
+import zabra.network.threads.Work;
 import zabra.network.tls.RefusalLog;
 
 /** Authenticates servers to each other by SASL, when a connection begins. Loop only. */
@@ -15,10 +15,6 @@ public final class QuorumSasl {
 
     /** Nobody is asked. */
     public static final QuorumSasl OFF = new QuorumSasl(null, 0);
-
-    /** Kerberos may wait for the network. Few connections are made, and each has one step. */
-    private static final Executor THREADS =
-            task -> Thread.ofVirtual().name("zabra-sasl").start(task);
 
     private final RefusalLog refusals = new RefusalLog(System::nanoTime, LOG::warn);
 
@@ -68,7 +64,7 @@ public final class QuorumSasl {
                                 port == ServerPort.Kind.ELECTION,
                                 () -> logins.demands(),
                                 () -> open.unprotected.add(channel),
-                                new AuthSteps(THREADS, logins::accept),
+                                new AuthSteps(Work.SASL, logins::accept),
                                 line(channel, "Refused %s at the %s port: ", port)));
     }
 
@@ -89,7 +85,7 @@ public final class QuorumSasl {
                             new ProvingHandler(
                                     port == ServerPort.Kind.ELECTION,
                                     timeoutMillis,
-                                    new AuthSteps(THREADS, () -> present.connect(host)),
+                                    new AuthSteps(Work.SASL, () -> present.connect(host)),
                                     line(channel, "Cannot log in to %s, the %s port: ", port)));
         }
     }

@@ -9,13 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.threads.Work;
 
 /**
  * Resolves host names, each time again, and outside of the event loop, because a slow name server
@@ -35,9 +33,7 @@ final class Resolver {
     /** The last addresses of the members, and of servers that an operator has announced. */
     private final Map<String, List<InetAddress>> known = new HashMap<>();
 
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(
-                    Thread.ofPlatform().daemon().name("zabra-resolver-", 0).factory());
+    private volatile boolean stopped;
 
     Resolver(QuorumLoop loop, HostNames names) {
         this.loop = loop;
@@ -52,10 +48,8 @@ final class Resolver {
             return;
         }
         waiting.put(host, new ArrayList<>(List.of(answer)));
-        try {
-            threads.execute(() -> ask(host));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("Not resolving {} any more: {}", host, e.toString());
+        if (!stopped) {
+            Work.RESOLVER.execute(() -> ask(host));
         }
     }
 
@@ -64,7 +58,7 @@ final class Resolver {
      * has recent ones when DNS fails, and the log names a problem of DNS before an election.
      */
     void keepFresh(Supplier<Collection<String>> hosts) {
-        if (!threads.isShutdown()) {
+        if (!stopped) {
             known.keySet().retainAll(hosts.get());
             hosts.get().forEach(this::refresh);
             loop.after(REFRESH_MILLIS, () -> keepFresh(hosts));
@@ -127,6 +121,6 @@ final class Resolver {
 
     /** Asks nothing any more. */
     void stop() {
-        threads.shutdown();
+        stopped = true;
     }
 }

@@ -7,13 +7,13 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.threads.Work;
 import zabra.peer.network.BlockingPipe;
 import zabra.peer.network.StatePipe;
 import zabra.peer.network.SyncStorage;
@@ -44,12 +44,12 @@ final class Transfers implements SyncThreads {
     private final QuorumLoop loop;
     private final FatalErrors fatal;
 
-    /** Writes received states to the disk. Its thread ends when it is idle. */
-    private final ExecutorService writer =
+    /** Writes received states to the disk. */
+    private final ThreadPoolExecutor writer =
             new ThreadPoolExecutor(
+                    1,
+                    1,
                     0,
-                    1,
-                    1,
                     TimeUnit.SECONDS,
                     new LinkedBlockingQueue<>(),
                     Thread.ofPlatform().daemon().name("zabra-sync-writer").factory());
@@ -58,6 +58,7 @@ final class Transfers implements SyncThreads {
         this.storage = storage;
         this.loop = loop;
         this.fatal = fatal;
+        writer.prestartCoreThread();
     }
 
     /** Ends the writing of a received state. It waits only some seconds for a disk that hangs. */
@@ -75,19 +76,17 @@ final class Transfers implements SyncThreads {
     /** What goes wrong in the task is our own fault, and the end of the process. */
     @Override
     public void run(String name, Runnable task) {
-        Thread.ofPlatform()
-                .daemon()
-                .name("zabra-sync-" + name)
-                .start(() -> {
-                    try {
-                        task.run();
-                    } catch (RuntimeException | Error e) {
-                        fatal.end(
-                                "A thread that synchronizes another server failed because of an"
-                                        + " internal error.",
-                                e);
-                    }
-                });
+        Work.SYNC.execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                fatal.end(
+                        "A thread that synchronizes another server ("
+                                + name
+                                + ") failed because of an internal error.",
+                        e);
+            }
+        });
     }
 
     @Override

@@ -16,6 +16,7 @@ import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.threads.Work;
 
 /**
  * This server's own login in Kerberos. To accept logins, a server only needs the keys in its
@@ -154,7 +155,7 @@ final class KerberosLogin {
         if (ticket == null || !ticket.isCurrent()) {
             replaceExpired();
         } else if (Instant.now().isAfter(renewal(ticket)) && renewing.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("zabra-sasl").start(() -> renewEarly(ticket));
+            Work.BACKGROUND.execute(() -> renewEarly(ticket));
         }
     }
 

@@ -1,8 +1,7 @@
 package zabra.network.timer;
 
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,7 +10,7 @@ import org.slf4j.LoggerFactory;
 public final class PeriodicTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
     private final String name;
-    private final ScheduledExecutorService timer;
+    private final ScheduledThreadPoolExecutor timer;
 
     /** The failure of the last run; empty if it succeeded. Only the task's thread uses it. */
     private String failure = "";
@@ -22,8 +21,13 @@ public final class PeriodicTask implements AutoCloseable {
     public PeriodicTask(String name) {
         this.name = name;
         timer =
-                Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().daemon().name(name).factory());
+                new ScheduledThreadPoolExecutor(
+                        1, Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    /** For an owner whose first task may come late, when the machine refuses a new thread. */
+    public void startThread() {
+        timer.prestartCoreThread();
     }
 
     /** Runs the task after each pause, until {@link #close}. It does nothing after that. */

@@ -3,11 +3,9 @@ package zabra.network.tls;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import zabra.network.threads.Work;
 
 /**
  * The connections that are in their TLS handshake. Their number is limited, and their computations
@@ -44,28 +42,13 @@ public final class Handshakes {
      * @param max at a time; 0 or less for any number
      */
     public Handshakes(int max) {
-        this(max, System::nanoTime, threads());
+        this(max, System::nanoTime, Work.TLS);
     }
 
     Handshakes(int max, LongSupplier nanos, Executor work) {
         this.max = max;
         this.nanos = nanos;
         this.work = work;
-    }
-
-    /** Half of the cores: the other half is for those who are served. */
-    private static Executor threads() {
-        int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(
-                        threads,
-                        threads,
-                        10,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        Thread.ofPlatform().daemon().name("zabra-tls-", 0).factory());
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 
     Executor work() {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import zabra.network.threads.Workers;
 
 @Timeout(60)
 class HttpExchangeTest {
@@ -34,6 +35,7 @@ class HttpExchangeTest {
                 .addLast(
                         new HttpExchange(
                                 Map.of("/a", page),
+                                new Workers("page", 0, 1),
                                 new IdleTimeout(channel, 60_000),
                                 false,
                                 Optional.empty()))

@@ -10,6 +10,7 @@ import zabra.admin.operations.Right;
 import zabra.json.JsonObject;
 import zabra.network.client.ClientListener;
 import zabra.network.http.HttpPage;
+import zabra.network.threads.Work;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.port.Clock;
 import zabra.server.administration.control.Dispatcher;
@@ -25,7 +26,7 @@ public final class Console implements AutoCloseable {
     private static final Duration IDLE_CHECK = Duration.ofSeconds(2);
 
     /** For work that waits for a server. */
-    static final Executor THREADS = task -> Thread.ofVirtual().name(THREAD_NAME).start(task);
+    static final Executor THREADS = Work.BACKGROUND;
 
     private final Logins logins;
     private final ExportApi exports;

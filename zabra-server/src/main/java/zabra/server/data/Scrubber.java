@@ -66,6 +66,7 @@ public final class Scrubber implements AutoCloseable {
     /** Call it before the replica runs. */
     public void start(Peer running) {
         peer = running;
+        timer.startThread();
         if (config.interval().isPositive()) {
             timer.start(config.interval(), this::run);
         }

@@ -6,6 +6,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import zabra.network.threads.Work;
 import zabra.storage.Recovery;
 
 /**
@@ -33,16 +34,13 @@ public final class ParallelRecovery {
 
     private Recovery.Recovered run(Recovery recovery, Recovery.Target target) throws IOException {
         FutureTask<Recovery.Recovered> reading = new FutureTask<>(() -> read(recovery, target));
-        Thread reader = new Thread(reading, "zabra-recovery");
-        reader.setDaemon(true);
-        reader.start();
+        Work.RECOVERY.execute(reading);
         try {
             while (!ended) {
                 steps.take().run();
             }
             return reading.get();
         } catch (InterruptedException e) {
-            reader.interrupt();
             Thread.currentThread().interrupt();
             InterruptedIOException told =
                     new InterruptedIOException("interrupted while recovering");
@@ -55,6 +53,9 @@ public final class ParallelRecovery {
                 case Error cause -> throw cause;
                 default -> throw new IllegalStateException("recovery failed", e.getCause());
             }
+        } finally {
+            // After a failure of this thread, the reader would wait for it for ever.
+            reading.cancel(true);
         }
     }
 

@@ -4,10 +4,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import zabra.network.threads.Work;
 import zabra.peer.port.Clock;
 
 /**
- * Reads something that may hang, such as a disk, on a thread of its own. At most one read runs, and
+ * Reads something that may hang, such as a disk, on another thread. At most one read runs, and
  * callers share its result for a second. Thread-safe.
  */
 public final class SharedRead<T> {
@@ -34,10 +35,7 @@ public final class SharedRead<T> {
         long now = clock.monotonicMillis();
         if (result == null || (result.isDone() && now - startMillis >= PAUSE_MILLIS)) {
             startMillis = now;
-            result =
-                    CompletableFuture.supplyAsync(
-                            () -> keep(attempt()),
-                            Thread.ofPlatform().daemon().name("zabra-status")::start);
+            result = CompletableFuture.supplyAsync(() -> keep(attempt()), Work.STATUS);
         }
         return result.copy()
                 .completeOnTimeout(

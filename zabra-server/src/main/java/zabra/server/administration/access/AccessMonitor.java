@@ -69,6 +69,7 @@ public final class AccessMonitor implements AutoCloseable {
     /** Call it before the replica runs. */
     public void start() {
         peer.access().setListener(log::refused);
+        timer.startThread();
         peer.access().onChange(this::changed);
         changed();
     }

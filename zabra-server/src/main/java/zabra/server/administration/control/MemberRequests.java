@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import org.slf4j.Logger;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Envelope;
 import zabra.json.JsonObject;
+import zabra.network.threads.Work;
 import zabra.peer.network.MemberCalls;
 import zabra.server.run.Loggers;
 
@@ -53,9 +55,16 @@ public final class MemberRequests {
         this.sid = sid;
         this.calls = calls;
         if (calls != null) {
-            calls.answerWith((call, reply) ->
-                    Thread.ofVirtual().name("zabra-report").start(() -> reply.accept(reply(call))));
+            calls.answerWith(
+                    (call, reply) -> threadFor(call).execute(() -> reply.accept(reply(call))));
         }
+    }
+
+    /** A fetch does not block, and the threads of all reports may be waiting for it. */
+    private static Executor threadFor(byte[] call) {
+        return new String(call, StandardCharsets.US_ASCII).startsWith("run")
+                ? Work.REPORT
+                : Runnable::run;
     }
 
     public long ownId() {

@@ -10,6 +10,7 @@ import zabra.admin.operations.RelayPath;
 import zabra.admin.reports.AccessReports;
 import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
+import zabra.network.threads.Work;
 import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
@@ -20,16 +21,14 @@ public record ZnodeEntrance(Dispatcher dispatcher) implements AdminRequests {
 
     @Override
     public void handle(AdminRequests.Request request, Consumer<AdminRequests.Answer> answer) {
-        Thread.ofVirtual()
-                .name("zabra-report")
-                .start(() -> {
-                    AdminRequests.Answer result = AdminRequests.Answer.of(ErrorCode.SYSTEMERROR);
-                    try {
-                        result = answer(request);
-                    } finally {
-                        answer.accept(result);
-                    }
-                });
+        Work.REPORT.execute(() -> {
+            AdminRequests.Answer result = AdminRequests.Answer.of(ErrorCode.SYSTEMERROR);
+            try {
+                result = answer(request);
+            } finally {
+                answer.accept(result);
+            }
+        });
     }
 
     private AdminRequests.Answer answer(AdminRequests.Request request) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.network.client.ClientListener;
 import zabra.network.client.RecentClients.Client;
+import zabra.network.threads.Work;
 import zabra.peer.connection.ClientConnection;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
@@ -28,7 +29,8 @@ public record ClientShutOut(
     private static final int LINES_MAX = 100;
 
     /** A client gets this long for the replies to its last requests. */
-    private static final Executor LATER = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Work.BACKGROUND);
 
     /** One line for each address that {@code after} refuses and {@code before} admits. */
     List<String> list(ServerConfig before, ServerConfig after) {

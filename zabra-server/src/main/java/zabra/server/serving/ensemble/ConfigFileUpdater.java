@@ -36,6 +36,8 @@ public final class ConfigFileUpdater implements AutoCloseable {
         this.configured = configured;
         this.file = file;
         update = new ConfigUpdate(file, configured.sid(), configured.advertised());
+        // This starts the thread. At the first change, the machine may refuse one.
+        writer.execute(() -> {});
     }
 
     /**

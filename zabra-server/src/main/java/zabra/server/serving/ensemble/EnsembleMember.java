@@ -24,6 +24,7 @@ import zabra.network.quorum.QuorumSasl;
 import zabra.network.quorum.QuorumTls;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.network.sasl.QuorumLogins;
+import zabra.network.threads.Work;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsContext;
 import zabra.peer.Peer;
@@ -283,7 +284,7 @@ public final class EnsembleMember {
     public void start(Peer peer) throws QuorumBindException {
         network.start(peer.ensemble());
         // The start must not wait for the names of other servers.
-        Thread.ofPlatform().daemon().name("zabra-resolver-start").start(this::checkOwnAddress);
+        Work.BACKGROUND.execute(this::checkOwnAddress);
     }
 
     private void checkOwnAddress() {

@@ -2,6 +2,7 @@ package zabra.server.serving.ensemble;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
+import zabra.network.threads.Work;
 import zabra.peer.rehearsal.Rehearsal;
 import zabra.server.run.Loggers;
 
@@ -20,7 +21,7 @@ final class FailoverWarmUp {
     /** Starts the warm-up at the first call. Any thread. */
     static void begin() {
         if (!BEGUN.get() && BEGUN.compareAndSet(false, true)) {
-            Thread.ofPlatform().name("zabra-rehearsal").daemon().start(FailoverWarmUp::play);
+            Work.BACKGROUND.execute(FailoverWarmUp::play);
         }
     }
 

@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientListener;
+import zabra.network.threads.Work;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.run.Loggers;
@@ -55,7 +56,7 @@ public final class PortRebinder implements AutoCloseable {
             return;
         }
         present = next;
-        Thread.ofPlatform().name("moving ports").daemon().start(this::move);
+        Work.BACKGROUND.execute(this::move);
     }
 
     private synchronized void move() {

@@ -9,6 +9,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 import org.slf4j.Logger;
 import zabra.consensus.quorum.Member;
+import zabra.network.threads.Work;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.Loggers;
 import zabra.server.telemetry.log.LogLevels;
@@ -58,7 +59,7 @@ public final class ServerBeans implements AutoCloseable {
 
     /** Registers the beans for the current role, in the background. */
     public void refresh() {
-        Thread.ofVirtual().name("zabra-beans").start(this::register);
+        Work.BACKGROUND.execute(this::register);
     }
 
     private synchronized void register() {
