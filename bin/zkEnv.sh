@@ -12,8 +12,8 @@
 #   JMXDISABLE        any value but false switches JMXPORT off
 #   ZOO_DATADIR_AUTOCREATE_DISABLE   set, a server makes no directory for its data
 #
-# Files in that directory may set these and JVMFLAGS, SERVER_JVMFLAGS, CLIENT_JVMFLAGS, CLASSPATH, JAVA_HOME, ZK_SERVER_HEAP and
-# ZK_CLIENT_HEAP: zookeeper-env.sh, java.env, and environment, where Debian's package has JAVA_OPTS for the server.
+# Files in that directory may set these, each ZABRA_ variable, JVMFLAGS, SERVER_JVMFLAGS, CLIENT_JVMFLAGS, CLASSPATH, JAVA_HOME,
+# ZK_SERVER_HEAP and ZK_CLIENT_HEAP: zookeeper-env.sh, java.env, and environment, where Debian's package has JAVA_OPTS for the server.
 
 ZOOBINDIR=${ZOOBINDIR:-$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")}
 ZOOKEEPER_PREFIX=$ZOOBINDIR/..
@@ -58,7 +58,9 @@ else
 fi
 # The directory for a user's logback.xml, if ZOO_LOG_DIR was not set.
 export ZABRA_DEFAULT_LOG_DIR=${ZABRA_DEFAULT_LOG_DIR:-$ZOO_LOG_DIR}
-export ZOO_LOG_FILE ZABRA_CONSOLE_LEVEL ZOOPIDFILE ZOO_DATADIR_AUTOCREATE_DISABLE JAVA_HOME CLASSPATH ZK_SERVER_HEAP ZK_CLIENT_HEAP
+# The files need not export what they set. The rule covers all of Zabra's own names, and the list has ZooKeeper's.
+export "${!ZABRA_@}"
+export ZOO_LOG_FILE ZOOPIDFILE ZOO_DATADIR_AUTOCREATE_DISABLE JAVA_HOME CLASSPATH ZK_SERVER_HEAP ZK_CLIENT_HEAP
 export JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS JMXDISABLE JMXPORT JMXAUTH JMXSSL JMXHOSTNAME
 
 zabra_jmx_enabled() { [ "${JMXDISABLE:-false}" = false ]; }

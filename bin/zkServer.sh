@@ -45,12 +45,15 @@ has_config() {
     return 1
 }
 
-# ZooKeeper starts in both cases, so they are only warnings.
+# ZooKeeper starts in these cases, so they are only warnings.
 warn_of_lost_flags() {
     local name beside=${config%/*}
     for name in environment zookeeper-env.sh java.env; do
         if [[ -r $ZOOCFGDIR/$name ]] && ! "$BASH" -O extglob -n "$ZOOCFGDIR/$name" 2>/dev/null; then
             echo "Warning: $ZOOCFGDIR/$name has a syntax error, so the server may lack flags, also a required login." >&2
+        fi
+        if [[ -f $ZOOCFGDIR/$name && -r $ZOOCFGDIR/$name && $(<"$ZOOCFGDIR/$name") == $'\xef\xbb\xbf'* ]]; then
+            echo "Warning: $ZOOCFGDIR/$name begins with a byte-order mark, so its first line has no effect, also a required login." >&2
         fi
         if [[ -f $beside/$name && ! $beside/$name -ef $ZOOCFGDIR/$name && $beside/$name != /etc/environment ]]; then
             echo "Warning: the server lacks the flags in $beside/$name. To apply them, put --config $beside before $verb." >&2
@@ -181,101 +184,6 @@ has_ended() {
     else
         [[ $(ps -o stat= -p "$1" 2>/dev/null) == Z* ]]
     fi
-}
-
-# --- The user of a server that root starts: see decision 0171 ----------------------------------------
-
-# unwritable PATH: names the path if the owner can neither write nor create it.
-unwritable() {
-    local path=$1
-    while [ ! -e "$path" ]; do path=$(dirname "$path"); done
-    "${as_owner[@]}" test -w "$path" || echo "cannot write $1"
-}
-
-# Names the files that the owner cannot use. Those in version-2 show who has run the server so far.
-file_problems() {
-    local directory newest
-    for directory in "$(setting dataDir)" "$(setting dataLogDir)"; do
-        [ -n "$directory" ] || continue
-        directory+=/version-2
-        unwritable "$directory"
-        newest=$(ls -t "$directory"/log.* 2>/dev/null | sed -n 1p)
-        [ -z "$newest" ] || unwritable "$newest"
-        # shellcheck disable=SC2016
-        "${as_owner[@]}" sh -c 'for file in "$0"/log.* "$0"/snapshot.* "$0"/*Epoch "$0"/zabra.lock; do
-            [ -r "$file" ] || [ ! -e "$file" ] || echo "cannot read $file"; done' "$directory"
-    done
-    [ "$verb" != start-foreground ] || return 0
-    unwritable "$(pid_file)"
-    # If the whole directory is closed, start() chooses another one, or the check reports it.
-    [ -n "$(unwritable "$ZOO_LOG_DIR")" ] || unwritable "$(USER=${USER:-$owner} output_file)"
-}
-
-# Names the server's ports that only root may open.
-port_problems() {
-    local first port kinds='client|http|https|health.|console.|jmxremote.'
-    [ "$(setting 'admin\.enableServer')" = false ] || kinds+='|server'
-    first=$(cat /proc/sys/net/ipv4/ip_unprivileged_port_start 2>/dev/null) || first=1024
-    for port in $(
-        {
-            grep -v '^[[:space:]]*[#!]' "$config"
-            echo "${JVMFLAGS:-} ${SERVER_JVMFLAGS:-}" | tr ' ' '\n'
-            env | grep ^ZABRA_SET_
-        } | grep -iE "($kinds)port[[:space:]]*[=:]" | sed 's/.*[=:]//' | tr -d '\r'
-        own_line | sed 's/\[[^]]*\]//g' | tr ':;|' '   '
-    ); do
-        [[ ! $port =~ ^[1-9][0-9]*$ ]] || [ "$port" -ge "$first" ] || echo "cannot open port $port"
-    done
-}
-
-# check_problem [COMMAND...]: prints why the server's own check fails under that command. The check needs Java and the jars,
-# and reads the keys, the JAAS file and the settings of the log.
-check_problem() {
-    local said
-    if said=$(within 60 "$@" "$ZOOBINDIR/zabra" server --check --set config.strict=false "$config" 2>&1 </dev/null); then
-        printf '%s\n' "$said" | sed -n 's/.*could not start the server here: //p'
-    elif [ $? != 137 ]; then
-        # A check that has run out of time says nothing about the user.
-        printf '%s\n' "$said" | grep -v $'^\t' | tail -n 1
-    fi
-}
-
-# Prints why root can run this server and the owner cannot. Prints nothing if the owner can.
-owner_problem() (
-    prepare 2>/dev/null
-    problem=$(file_problems; port_problems)
-    if [ -z "$problem" ]; then
-        # A server in the foreground can do without a log file.
-        [ "$verb" != start-foreground ] || unset ZOO_LOG_DIR
-        problem=$(check_problem "${as_owner[@]}")
-        # A mistake that also stops root must not leave files of root behind.
-        [[ -z $problem || -z $(check_problem env) ]] || problem=
-    fi
-    echo "${problem%%$'\n'*}"
-)
-
-# A server of root makes files that the owner of the data cannot write later. So that owner runs it, if the owner can.
-change_user() {
-    local owner data as_owner problem
-    [[ $(id -u) = 0 && -z $zabra_unreadable ]] && command -v setpriv >/dev/null || return 0
-    data=$(setting dataDir)
-    owner=$(stat -L -c %U "$data" 2>/dev/null)
-    case $owner in '' | root | UNKNOWN) return 0 ;; esac
-    as_owner=(setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups)
-    # Process 1 of a container ignores a signal that it does not handle.
-    trap 'exit 143' TERM
-    problem=$(owner_problem)
-    if [ -n "$problem" ]; then
-        echo "Running as root. User $owner owns $data, but cannot run this server: $problem" >&2
-        return 0
-    fi
-    echo "Running as $owner, who owns $data" >&2
-    if [ "$verb" = restart ]; then
-        # The old server may be root's.
-        stop || exit
-        verb=start
-    fi
-    ZABRA_ENV_READ=yes exec "${as_owner[@]}" "$ZOOBINDIR/zkServer.sh" "$verb" "$config"
 }
 
 # --- Verbs -------------------------------------------------------------------------------------------
@@ -455,7 +363,9 @@ case $verb in
         echo "Using config: $config" >&2
         ;;
 esac
-case $verb in start | start-foreground | restart) change_user ;; esac
+case $verb in
+    start | start-foreground | restart) [ "$(id -u)" != 0 ] || { . "$ZOOBINDIR/launcher/user.sh" && change_user; } || exit ;;
+esac
 case $verb in
     start) has_config && prepare && start ;;
     start-foreground)

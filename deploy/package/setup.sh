@@ -129,10 +129,17 @@ stop_server() {
 # forget_training: what `zabra aot` made is of the jars that were there, and belongs to no package.
 forget_training() { rm -f /usr/lib/zabra/lib/zabra-*.aot* /usr/lib/zabra/lib/zabra-*.jsa* /var/cache/zabra/zabra-*; }
 
+# no_aot: prints ZABRA_NO_AOT as the service would get it. Root does not run the environment files.
+no_aot() {
+    # shellcheck disable=SC2016
+    timeout -k 10 60 chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper ZOOCFGDIR="$conf" \
+        bash -c '. /usr/lib/zabra/bin/zkEnv.sh >&2; printf %s "${ZABRA_NO_AOT:-}"' 2>/dev/null </dev/null || true
+}
+
 # train: makes the AOT cache for the installed jars, unless ZABRA_NO_AOT is set. A server also starts without one.
 train() {
     forget_training
-    [ -z "${ZABRA_NO_AOT:-}" ] || return 0
+    [ -z "${ZABRA_NO_AOT:-$(no_aot)}" ] || return 0
     echo "zabra: making the AOT cache, which takes about 20 seconds. ZABRA_NO_AOT=1 skips this"
     # This is the cache for usual flags. A server with other flags makes its own in /var/cache/zabra.
     said=$(cd / && env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin ZK_SERVER_HEAP=512 nice timeout -k 10 300 /usr/lib/zabra/bin/zabra aot 2>&1) || {

@@ -9,7 +9,7 @@ entry_points() {
     cp -r deploy/image/root/. "$tree"
 
     mkdir -p "$tree/app/bin"
-    cp bin/zabra bin/zk*.sh "$tree/app/bin/"
+    cp -R bin/zabra bin/launcher bin/zk*.sh "$tree/app/bin/"
     ln -s ../jre "$tree/app/jre"
     ln -s /jre/bin/{java,keytool} "$tree/usr/bin/"
 

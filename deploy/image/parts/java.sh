@@ -117,7 +117,7 @@ aot_layer() {
     # Only the drop-in image can run agents.
     [[ -z $drop_in ]] || flags+=(--add-modules=java.instrument)
     mkdir -p "$home/bin" "$1/app/lib" "$1/jre/lib/server"
-    cp bin/zabra "$home/bin/"
+    cp -R bin/zabra bin/launcher "$home/bin/"
     cp -r "$others/app/lib" "$others/app/native" "$home/"
     cp "$app"/app/lib/*.jar "$home/lib/"
     # The name of the cache depends on the times of the jars, and a layer has none.

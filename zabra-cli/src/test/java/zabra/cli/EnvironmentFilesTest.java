@@ -7,6 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.fixtures.OwnPorts;
 
 /** The scripts, with environment files that were written for ZooKeeper. */
 @Tag("slow")
@@ -41,9 +48,7 @@ final class EnvironmentFilesTest {
             Files.createDirectories(home.resolve(each));
         }
         Files.createFile(home.resolve("lib/a.jar"));
-        for (String each : List.of("zabra", "zkCli.sh", "zkEnv.sh", "zkServer.sh")) {
-            Files.copy(Path.of("../bin", each), home.resolve("bin").resolve(each));
-        }
+        Scripts.install(home, "zabra", "zkCli.sh", "zkEnv.sh", "zkServer.sh");
         write("jre/release", "JAVA_VERSION=\"25.0.3\"");
         write("conf/zoo.cfg", "dataDir=" + home + "/data\nclientPort=2181");
         assertThat(write("jre/bin/java", JAVA).toFile().setExecutable(true)).isTrue();
@@ -132,6 +137,9 @@ final class EnvironmentFilesTest {
                     JMXPORT=many                                   | no port
                     JMXPORT=9 JMXAUTH=true                         | Password file
                     ZK_SERVER_HEAP=1g                              | Invalid maximum heap size
+                    JVMFLAGS=-Xlog:oldtag:gc.log                   | refuses the flag
+                    JVMFLAGS=-Xlog:gc:gc.log:nodecorator           | refuses the flag
+                    JVMFLAGS=-XX:+PrintAssembly                    | refuses the flag
                     """)
     void theCheckFailsIfTheFileWouldEndTheStart(String line, String reason) throws Exception {
         write("conf/java.env", line);
@@ -346,5 +354,122 @@ final class EnvironmentFilesTest {
         assertThat(run(START).said()).contains("may lack flags", "QuorumPeerMain");
         write("jre/bin/java", "#!/bin/sh\necho \"$ZABRA_CHECK_PROBLEMS\"");
         assertThat(run("bin/zabra check conf/zoo.cfg").said()).contains("may lack flags");
+    }
+
+    @Test
+    void aByteOrderMarkIsNamedByTheStartAndByBothChecks() throws Exception {
+        write("conf/java.env", "\uFEFFJVMFLAGS=-Dmine");
+
+        assertThat(run(START).said()).contains("byte-order mark", "QuorumPeerMain");
+        assertThat(run(CHECK).said()).contains("byte-order mark");
+        assertThat(checkAsJson().said()).contains("environment-untried", "byte-order mark");
+    }
+
+    private Outcome checkAsJson() throws Exception {
+        write(
+                "conf/zoo.cfg",
+                "dataDir="
+                        + home
+                        + "/data\nadmin.enableServer=false\nclientPort="
+                        + OwnPorts.next());
+        return runWithRealJava("bin/zabra check --offline --json conf/zoo.cfg 2>/dev/null");
+    }
+
+    @Test
+    void eachFlagThatTheCheckLeavesOutIsTriedApartOrAWarning() throws Exception {
+        List<String> untried =
+                List.of(
+                        "-javaagent:jre/release",
+                        "-agentpath:jre/release",
+                        "-agentlib:jdwp=server=y",
+                        "-XX:StartFlightRecording",
+                        "-XX:+AlwaysPreTouch",
+                        "-Xlog:gc:gc.log::odd=1",
+                        "-Dcom.sun.management.jmxremote.port=9");
+        write(
+                "conf/java.env",
+                "SERVER_JVMFLAGS='-Dcom.sun.management.jmxremote.authenticate=false -verbose:gc"
+                        + " -Xlog:gc*:file=tried.log:time:filecount=5,filesize=9M "
+                        + String.join(" ", untried)
+                        + "'");
+
+        Outcome outcome = checkAsJson();
+
+        assertThat(outcome.code()).as(outcome.said()).isZero();
+        for (String said : List.of(outcome.said(), run(CHECK).said())) {
+            assertThat(untried).allMatch(flag -> said.contains("has not tried " + flag + "."));
+            assertThat(said).doesNotContain("tried.log", "-verbose");
+        }
+        assertThat(home.resolve("tried.log")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-Xlog:disable -Xlog:all=warning:stderr", "-Xloggc:gc.log"})
+    void aWarningOfTheJvmStaysOutOfTheOutput(String options) throws Exception {
+        String flags = "JAVA_TOOL_OPTIONS='" + options + "' JVMFLAGS='-Xmx64m -Xmn64m' ";
+
+        for (String command : List.of("version", "backup --help")) {
+            assertThat(runWithRealJava(flags + "bin/zabra " + command + " 2>errors").said())
+                    .isNotEmpty()
+                    .doesNotContain("[warning]");
+            assertThat(home.resolve("errors")).content().contains("[warning]");
+        }
+    }
+
+    /** Zabra's own variables in the manual, and ZooKeeper's at the top of zkEnv.sh. */
+    private static Set<String> variablesOfTheManual() throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> pages = Files.list(Path.of("../docs"))) {
+            for (Path page : pages.filter(each -> each.toString().endsWith(".md")).toList()) {
+                Pattern.compile("ZABRA_[A-Z_]*[A-Z]")
+                        .matcher(Files.readString(page))
+                        .results()
+                        .forEach(name -> text.append(name.group()).append(' '));
+            }
+        }
+        text.append(Files.readString(Path.of("../bin/zkEnv.sh")).split("\n\n", 2)[0]);
+        return Pattern.compile("\\b(ZABRA_|ZOO|ZK_|JMX)[A-Z_]+|\\w*JVMFLAGS|CLASSPATH|JAVA_HOME\\b")
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(name -> !name.matches("ZOOCFG(DIR)?"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** A value that each variable accepts, and that shows where it came from. */
+    private String valueOf(String variable) {
+        return switch (variable) {
+            case "JMXPORT", "ZK_SERVER_HEAP", "ZK_CLIENT_HEAP" -> "77";
+            default -> variable.endsWith("JVMFLAGS") ? "-Dset" : home + "/set";
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"environment", "zookeeper-env.sh", "java.env", "../shell"})
+    void everyVariableOfTheManualGetsFromEveryPlaceToJava(String place) throws Exception {
+        Set<String> variables = variablesOfTheManual();
+        assertThat(variables).contains("ZABRA_NO_AOT", "ZABRA_SET_TICKTIME", "ZOO_LOG_FILE");
+        write("jre/bin/java", "#!/bin/sh\nenv");
+        write("shell", "");
+        write(
+                "conf/" + place,
+                variables.stream()
+                        .map(name -> name + "=" + valueOf(name))
+                        .collect(Collectors.joining("\n")));
+
+        for (String command :
+                List.of(START, CHECK, "bin/zkCli.sh", "bin/zabra check conf/zoo.cfg")) {
+            List<String> seen =
+                    run("set -a; . ./shell; set +a; " + command).said().lines().toList();
+            assertThat(variables)
+                    .as(command)
+                    // A short command must not write the server's log.
+                    .filteredOn(name -> !(name.equals("ZOO_LOG_DIR") && command.contains("zkCli")))
+                    .allMatch(name ->
+                            seen.stream()
+                                    .anyMatch(line ->
+                                            line.startsWith(name + "=")
+                                                    && line.endsWith(valueOf(name))));
+        }
     }
 }

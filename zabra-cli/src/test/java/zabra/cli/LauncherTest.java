@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.cli.org.apache.zookeeper.server.quorum.QuorumPeerMain;
+import zabra.cli.training.Training;
 import zabra.server.data.OwnerProcess;
 
 /** {@code bin/zabra}, with a {@code java} that only tells its arguments, one a line. */
@@ -37,9 +38,7 @@ final class LauncherTest {
         for (String each : List.of("bin", "lib", "jre/bin")) {
             Files.createDirectories(home.resolve(each));
         }
-        for (String each : List.of("zabra", "zkCli.sh", "zkEnv.sh")) {
-            Files.copy(Path.of("../bin", each), home.resolve("bin").resolve(each));
-        }
+        Scripts.install(home, "zabra", "zkCli.sh", "zkEnv.sh");
         Files.writeString(home.resolve("lib/zabra-cli.jar"), "");
         Files.writeString(home.resolve("jre/release"), "JAVA_VERSION=\"25.0.3\"\n");
         script(home.resolve("jre/bin/java"), "for each; do echo \"$each\"; done");
@@ -302,7 +301,10 @@ final class LauncherTest {
                 .contains(cache, "-XX:+VerifySharedSpaces")
                 .doesNotContain("-Dzabra.aot.missing=true");
         environment.put("JAVA_TOOL_OPTIONS", "-Xshare:off");
-        assertThat(server()).doesNotContain(cache).noneMatch(line -> line.contains("zabra.aot"));
+        assertThat(server())
+                .doesNotContain(cache)
+                .filteredOn(line -> line.contains("zabra.aot"))
+                .containsExactly("-Dzabra.aot.declined=-Xshare:off");
 
         environment.clear();
         Path file = Files.writeString(home.resolveSibling("flags"), "-Xss1m -Xshare:off\n");
@@ -373,5 +375,35 @@ final class LauncherTest {
         Path jar = Files.createFile(target.resolve("dist/lib/zabra-cli.jar"));
         assertThat(run("version").lines())
                 .endsWith("-cp", jar.toRealPath().toString(), "zabra.cli.Main", "version");
+    }
+
+    @Test
+    void theValueOfAFlagChoosesNothing() throws Exception {
+        String cache = makeCache();
+        environment.put("SERVER_JVMFLAGS", "-XX:HeapDumpPath=/Archive/AOT/NewSize -Da=NewRatio");
+
+        assertThat(server()).contains(cache, "-XX:MaxNewSize=128m");
+    }
+
+    @Test
+    void anotherJarNeedsAnotherCache() throws Exception {
+        Path first = wanted(server());
+        Path jar = home.resolve("lib/zabra-cli.jar");
+        Files.setLastModifiedTime(
+                jar, FileTime.from(Files.getLastModifiedTime(jar).toInstant().plusSeconds(1)));
+
+        assertThat(wanted(server())).isNotEqualTo(first);
+    }
+
+    @Test
+    void noProcessOfATrainingLooksLikeAServer() throws Exception {
+        List<String> trainer = run("aot").lines();
+        environment.put("JVMFLAGS", "-Dzabra.aot.trainer=1");
+
+        for (List<String> arguments : List.of(trainer, server())) {
+            assertThat(arguments).contains(Training.class.getName(), "-XX:+PerfDisableSharedMem");
+            assertThat(String.join(" ", arguments))
+                    .doesNotContain("QuorumPeerMain", "zabra.cli.Main");
+        }
     }
 }

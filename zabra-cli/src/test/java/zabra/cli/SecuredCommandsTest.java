@@ -179,9 +179,7 @@ Wrong { DigestLoginModule required username="alice" password="wrong"; };
     void theServerScriptAsksForTheStatusWithTheClientFlags(@TempDir Path home) throws Exception {
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("lib"));
-        for (String script : List.of("bin/zabra", "bin/zkEnv.sh", "bin/zkServer.sh")) {
-            Files.copy(Path.of("..", script), home.resolve(script));
-        }
+        Scripts.install(home, "zabra", "zkEnv.sh", "zkServer.sh");
         Files.writeString(home.resolve("zoo.cfg"), "secureClientPort=" + server.clientPort());
         ProcessBuilder builder =
                 new ProcessBuilder(

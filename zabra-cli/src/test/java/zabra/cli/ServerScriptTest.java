@@ -36,9 +36,7 @@ final class ServerScriptTest {
         data = directory.resolve("data");
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("conf"));
-        for (String script : List.of("zkServer.sh", "zkEnv.sh")) {
-            Files.copy(Path.of("../bin", script), home.resolve("bin").resolve(script));
-        }
+        Scripts.install(home, "zkServer.sh", "zkEnv.sh");
         install("exec bash -c 'exec -a \"zabra.cli.Main server\" sleep 300'");
         configure();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The scripts that run on users' machines work with a full or read-only {@code /tmp}. */
 final class ShippedScriptsTest {
     private static final Pattern SHIPPED =
-            Pattern.compile("bin/(zabra|zk.*)|deploy/(image/root|package|chart)/.*");
+            Pattern.compile("bin/(zabra|launcher/.*|zk.*)|deploy/(image/root|package|chart)/.*");
 
     /**
      * Bash before 5.1 writes each here-document and here-string into a temporary file. Input from a

@@ -16,7 +16,8 @@ final class JvmFlagsTest {
     @ParameterizedTest
     @ValueSource(strings = {"collector_flags", "compiler_flags"})
     void theImageHasTheFlagsOfTheLauncher(String function) throws IOException {
-        List<String> launcher = flags(between("../bin/zabra", "\n" + function + "() {\n", "\n}\n"));
+        List<String> launcher =
+                flags(between("../bin/launcher/own-flags.sh", "\n" + function + "() {\n", "\n}\n"));
         List<String> image =
                 flags(between("image/parts/java.sh", "\njava_arguments() {\n", "\n}\n"));
         assertThat(launcher).isNotEmpty();

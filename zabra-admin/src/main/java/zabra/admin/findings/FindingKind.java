@@ -753,6 +753,20 @@ public enum FindingKind {
             StopRule.BLOCKS,
             "an environment file or a JVM flag prevents the start",
             ""),
+    ENVIRONMENT_UNTRIED(
+            "environment-untried",
+            Scope.CHECK,
+            Severity.WARNING,
+            StopRule.NONE,
+            "the check has not tried a JVM flag, or a line of an environment file has no effect",
+            ""),
+    OPEN_FILES(
+            "open-files",
+            Scope.CHECK,
+            Severity.WARNING,
+            StopRule.NONE,
+            "the limit of open files is so low that a server takes fewer clients than ZooKeeper",
+            "Raise the server's limit to 65536, with ulimit -n or systemd's LimitNOFILE."),
     LOG_UNUSABLE(
             "log-unusable",
             Scope.CHECK,

@@ -132,11 +132,15 @@ public final class CheckCommand extends Subcommand {
                         connection.credentials(),
                         wait,
                         accepted);
-        // bin/zabra sets this variable.
+        // bin/zabra sets these variables.
         System.getenv()
                 .getOrDefault("ZABRA_CHECK_PROBLEMS", "")
                 .lines()
                 .forEach(preflight::addEnvironmentProblem);
+        System.getenv()
+                .getOrDefault("ZABRA_CHECK_WARNINGS", "")
+                .lines()
+                .forEach(preflight::addEnvironmentWarning);
         CheckReport found =
                 switch (checked) {
                     case CONFIG -> {

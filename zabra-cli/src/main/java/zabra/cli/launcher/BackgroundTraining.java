@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.cli.terminal.Failure;
+import zabra.network.threads.Work;
 import zabra.tools.aot.AotCache;
 import zabra.tools.aot.CacheFile;
 
@@ -27,6 +28,15 @@ final class BackgroundTraining {
 
     /** An output of this age belongs to a training that has failed or was killed. */
     static final Duration ABANDONED = Duration.ofMinutes(10);
+
+    /** The property with a flag of the user that chooses another archive, or none. */
+    private static final String DECLINED = "zabra.aot.declined";
+
+    /**
+     * A filter of system calls may kill {@code nice}. The training then has the normal priority.
+     */
+    private static final String AT_LOW_PRIORITY =
+            "(ulimit -c 0; nice true) && exec nice \"$0\" aot; exec \"$0\" aot";
 
     /**
      * What {@code bin/zabra} has told the JVM.
@@ -43,7 +53,7 @@ final class BackgroundTraining {
         Optional<String> objection(Path directory) throws IOException;
     }
 
-    /** Null in an image that has started Java without the launcher. */
+    /** Null if no training could help. */
     private final Request request;
 
     private final Room room;
@@ -53,6 +63,7 @@ final class BackgroundTraining {
 
     private Path output;
     private boolean cancelled;
+    private int failures;
 
     BackgroundTraining(Request request, Room room) {
         this.request = request;
@@ -61,10 +72,11 @@ final class BackgroundTraining {
 
     /** Null if the JVM has taken its cache, or if nobody has named one. */
     static BackgroundTraining ifNeeded() {
-        String cache = System.getProperty("zabra.aot");
+        boolean named =
+                System.getProperty("zabra.aot") != null || System.getProperty(DECLINED) != null;
         boolean offered = !Boolean.getBoolean("zabra.aot.missing");
         // A JVM that refuses the cache does not fall back on the JDK's archive, and shares nothing.
-        if (cache == null || (offered && System.getProperty("java.vm.info").contains("sharing"))) {
+        if (!named || (offered && System.getProperty("java.vm.info").contains("sharing"))) {
             return null;
         }
         String launcher = System.getProperty("zabra.launcher");
@@ -73,7 +85,7 @@ final class BackgroundTraining {
                         ? null
                         : new Request(
                                 Path.of(launcher),
-                                new CacheFile(Path.of(cache)),
+                                new CacheFile(Path.of(System.getProperty("zabra.aot"))),
                                 offered,
                                 System.getProperty("zabra.aot.flag", ""),
                                 Path.of(System.getProperty("zabra.aot.private", ""))),
@@ -86,16 +98,19 @@ final class BackgroundTraining {
     }
 
     private void startAfter(Duration delay) {
-        CompletableFuture.delayedExecutor(delay.toSeconds(), TimeUnit.SECONDS)
-                .execute(
-                        () -> Thread.ofPlatform().name("zabra-training").daemon().start(this::run));
+        CompletableFuture.delayedExecutor(delay.toSeconds(), TimeUnit.SECONDS, Work.BACKGROUND)
+                .execute(this::run);
     }
 
     private void run() {
         try {
             train().ifPresent(BackgroundTraining::sayWhy);
-        } catch (IOException e) {
-            sayWhy(Failure.text(e));
+        } catch (IOException | OutOfMemoryError e) {
+            // The machine may have refused a process or a thread only for a moment.
+            if (failures++ == 0) {
+                sayWhy(e instanceof IOException failure ? Failure.text(failure) : e.toString());
+            }
+            startAfter(ABANDONED);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -111,7 +126,11 @@ final class BackgroundTraining {
     /** Waits for the end of the training. Returns why the server stays without a cache. */
     Optional<String> train() throws IOException, InterruptedException {
         if (request == null) {
-            return Optional.of("the image has none that fits the JVM's flags");
+            String flag = System.getProperty(DECLINED);
+            return Optional.of(
+                    flag == null
+                            ? "the image has none that fits the JVM's flags"
+                            : "it has the flag " + flag);
         }
         CacheFile cache = request.cache();
         // Another server may have made the cache, or have replaced a damaged one.
@@ -192,7 +211,7 @@ final class BackgroundTraining {
 
     private ProcessBuilder command(CacheFile target) {
         ProcessBuilder builder =
-                new ProcessBuilder("nice", request.launcher().toString(), "aot")
+                new ProcessBuilder("sh", "-c", AT_LOW_PRIORITY, request.launcher().toString())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
         // This server's flags would give the command its ports, files, heap and agents.

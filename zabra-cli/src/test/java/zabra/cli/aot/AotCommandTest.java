@@ -82,13 +82,14 @@ class AotCommandTest {
 
     @Test
     void theTrainedServerHasADirectoryOfItsOwn() throws IOException {
-        launcher("echo \"$SERVER_JVMFLAGS $1 $2 $(cat $2)\"", "exit 7");
+        launcher("echo \"$SERVER_JVMFLAGS $1 $2 $(head -n 1 $2)\"", "exit 7");
         execute();
-        assertThat(err.toString()).containsPattern("-Xshare:auto server zoo.cfg dataDir=data\n");
+        assertThat(err.toString())
+                .containsPattern("-Xshare:auto server training.cfg dataDir=data\n");
     }
 
     @Test
-    void theTrainedServerListensOnlyOnTheLoopbackAddress() throws IOException {
+    void theTrainedServerListensOnlyOnTheLoopbackAddressAndSyncsNoLog() throws IOException {
         Path config = directory.resolve("zoo.cfg");
         launcher("cp $2 '" + config + "'", "exit 7");
         execute();
@@ -96,6 +97,7 @@ class AotCommandTest {
                 .contains(
                         "clientPortAddress=127.0.0.1",
                         "health.address=127.0.0.1",
-                        "admin.enableServer=false");
+                        "admin.enableServer=false",
+                        "forceSync=no");
     }
 }

@@ -74,7 +74,10 @@ public final class AotCache {
             long withoutMillis = firstAnswerMillis(launcher, directory, WITHOUT);
             // The replacement is atomic, because a server may start meanwhile.
             Path cache = directory.resolve(CACHE);
-            DurableFiles.replaceLike(cache, target.path(), file -> Files.copy(cache, file));
+            DurableFiles.replaceLike(
+                    target.jarBeside().orElse(cache),
+                    target.path(),
+                    file -> Files.copy(cache, file));
             target.removeOutdated();
             out.printf(
                     "%s: %d MB%nTime to the first answer: %d ms with the cache, %d ms without it%n",

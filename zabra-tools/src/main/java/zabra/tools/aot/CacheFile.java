@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A cache, whose name says what it fits. {@code bin/zabra} chooses the name: a checksum of the jars
@@ -38,6 +40,15 @@ public record CacheFile(Path path) {
     /** Whether both belong to the same jars and the same Java. */
     public boolean hasJarsOf(CacheFile other) {
         return checksum(name()).equals(checksum(other.name()));
+    }
+
+    /**
+     * Whoever can read the jars must be able to read their cache. A private directory has no jar.
+     */
+    Optional<Path> jarBeside() throws IOException {
+        try (Stream<Path> all = Files.list(path.getParent())) {
+            return all.filter(each -> each.toString().endsWith(".jar")).sorted().findFirst();
+        }
     }
 
     /** Removes the caches beside this one that belong to other jars or to another Java. */

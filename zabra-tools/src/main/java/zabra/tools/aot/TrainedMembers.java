@@ -18,16 +18,22 @@ import zabra.tools.dev.EnsembleLayout;
  * one process, and must also cover leaders, followers and a failover.
  */
 public final class TrainedMembers {
-    /** The system property that names their configurations. */
-    private static final String FILES = "zabra.aot.members";
+    /**
+     * The system property that names their directories. A script may search the processes for
+     * zoo.cfg.
+     */
+    private static final String DIRECTORIES = "zabra.aot.members";
 
     /** The system property with the process id of the training that has started this one. */
     static final String TRAINER = "zabra.aot.trainer";
 
     private static final String SEPARATOR = ",";
 
-    /** Nobody stops these members, so they would leave their sockets in /tmp. */
-    private static final List<String> OVERRIDES = List.of("local.access=false");
+    /**
+     * Nobody stops these members, so they would leave their sockets in /tmp. Their syncs would
+     * delay a real server's log.
+     */
+    private static final List<String> OVERRIDES = List.of("local.access=false", "forceSync=no");
 
     private TrainedMembers() {}
 
@@ -39,25 +45,27 @@ public final class TrainedMembers {
             Runnable end = () -> Runtime.getRuntime().halt(1);
             ProcessHandle.of(trainer).ifPresentOrElse(alive -> alive.onExit().thenRun(end), end);
         }
-        String files = System.getProperty(FILES);
-        if (files != null) {
-            start(files);
+        String directories = System.getProperty(DIRECTORIES);
+        if (directories != null) {
+            start(directories);
         }
     }
 
     /**
      * They run until the process ends. A byte on standard input kills the member with that index.
      */
-    private static void start(String files) throws IOException {
+    private static void start(String directories) throws IOException {
         List<ZabraServer> members = new ArrayList<>();
-        for (String file : List.of(files.split(SEPARATOR))) {
+        for (String directory : List.of(directories.split(SEPARATOR))) {
             try {
                 ServerConfig config =
-                        ConfigReader.ofThisProcess().read(Path.of(file), OVERRIDES).withFile();
+                        ConfigReader.ofThisProcess()
+                                .read(Path.of(directory, "zoo.cfg"), OVERRIDES)
+                                .withFile();
                 config.dirs().create();
                 members.add(ZabraServer.start(config));
             } catch (ConfigException e) {
-                throw new IOException(file + ": " + e.getMessage(), e);
+                throw new IOException(directory + ": " + e.getMessage(), e);
             }
         }
         Thread.ofPlatform().name("standard input").daemon().start(() -> killOnRequest(members));
@@ -79,7 +87,7 @@ public final class TrainedMembers {
     /** The JVM flag that starts these members in a process that runs in their directory. */
     static String flag(EnsembleLayout ensemble) {
         return ensemble.servers().stream()
-                .map(server -> ensemble.directory().relativize(server.config()).toString())
-                .collect(Collectors.joining(SEPARATOR, "-D" + FILES + "=", ""));
+                .map(server -> ensemble.directory().relativize(server.directory()).toString())
+                .collect(Collectors.joining(SEPARATOR, "-D" + DIRECTORIES + "=", ""));
     }
 }

@@ -18,6 +18,9 @@ import zabra.tools.dev.ServerFiles;
 
 /** A temporary server process, started by the same script as a real server. */
 final class TrainingServer implements AutoCloseable {
+    /** Scripts find a real server by the name zoo.cfg. */
+    private static final String CONFIG = "training.cfg";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int PAUSE_MILLIS = 20;
     private static final int TAIL_LINES = 8;
@@ -46,9 +49,10 @@ final class TrainingServer implements AutoCloseable {
             Path launcher, Path directory, int clients, int pages, List<String> flags)
             throws IOException {
         Files.writeString(
-                directory.resolve("zoo.cfg"),
+                directory.resolve(CONFIG),
                 """
                 dataDir=data
+                forceSync=no
                 clientPort=%d
                 clientPortAddress=127.0.0.1
                 maxClientCnxns=0
@@ -88,7 +92,7 @@ final class TrainingServer implements AutoCloseable {
 
     private static ProcessBuilder command(Path launcher, Path directory, List<String> flags) {
         ProcessBuilder builder =
-                new ProcessBuilder(launcher.toString(), "server", "zoo.cfg")
+                new ProcessBuilder(launcher.toString(), "server", CONFIG)
                         .directory(directory.toFile())
                         .redirectErrorStream(true);
         prepare(builder.environment(), flags);

@@ -69,6 +69,11 @@ public final class Preflight {
         report.about("the environment").add(FindingKind.ENVIRONMENT_UNUSABLE.found(problem));
     }
 
+    /** Adds a flag that the check's JVM has not tried, or a line that the server would lose. */
+    public void addEnvironmentWarning(String warning) {
+        report.about("the environment").add(FindingKind.ENVIRONMENT_UNTRIED.found(warning));
+    }
+
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
     public CheckReport checkConfig(
             Path file, List<String> overrides, boolean offline, ServerLog log) {
@@ -83,6 +88,8 @@ public final class Preflight {
                             offline,
                             report.about(file));
             PortCheck.check(config, occupant, wait.isPositive(), report.about(file));
+            OpenFilesCheck.check(occupant, config.connections().totalMax())
+                    .ifPresent(report.about("the environment")::add);
             Optional<OwnerProcess> zooKeeper = occupant.filter(OwnerProcess::isZooKeeper);
             CheckReport ofMonitors = report.about("your monitors");
             new LogCheck(file, log, System.getenv(), ofMonitors)

@@ -72,4 +72,14 @@ final class CacheFileTest {
             server.destroyForcibly().waitFor();
         }
     }
+
+    @Test
+    void aJarIsTheModelForTheOwnerAndModeOfACache(@TempDir Path lib) throws IOException {
+        CacheFile cache = new CacheFile(lib.resolve("zabra-1.aot"));
+        assertThat(cache.jarBeside()).isEmpty();
+
+        Path jar = Files.createFile(lib.resolve("a.jar"));
+
+        assertThat(cache.jarBeside()).contains(jar);
+    }
 }

@@ -26,7 +26,7 @@ class TrainingServerTest {
                 TrainedMembers.flag(ensemble).replace("-Dzabra.aot.members=", "").split(",", -1);
         assertThat(files).hasSize(3);
         for (int i = 0; i < 3; i++) {
-            Path file = directory.resolve(files[i]);
+            Path file = directory.resolve(files[i]).resolve("zoo.cfg");
             ServerConfig config = ConfigReader.ofThisProcess().read(file, List.of()).config();
             assertThat(config.ensemble().orElseThrow().sid()).isEqualTo(i + 1);
             assertThat(config.ensemble().orElseThrow().membership().voters()).hasSize(3);

@@ -44,7 +44,8 @@ final class MigrationPageTest {
         commands = Shell.commands("migration.md");
         // Zabra's real script starts the server with the command zabra that lies beside it.
         Path scripts = Files.createDirectories(directory.resolve("zabra/bin"));
-        for (String name : List.of("zkServer.sh", "zkEnv.sh")) {
+        Files.createDirectory(scripts.resolve("launcher"));
+        for (String name : List.of("zkServer.sh", "zkEnv.sh", "launcher/user.sh")) {
             Files.copy(
                     Path.of("../../bin", name),
                     scripts.resolve(name),

@@ -1,0 +1,120 @@
+# shellcheck shell=bash
+# What `check` and `server --check` test before Java starts: the environment files, and the flags that their JVM does not get.
+: "${home:?}" "${checking:?}" "${text:?}"
+# bin/zabra sets these before it calls the functions that read them.
+: "${files:-}" "${java_home:-}" "${log_directory:-}" "${theirs:-}"
+
+# refuse TEXT: `server --check` ends with its code for a bad configuration. `check` puts the text into its report.
+refuse() {
+    [ "$checking" = installation ] || (die "$1") || exit 2
+    export ZABRA_CHECK_PROBLEMS+=$1$'\n'
+}
+
+# denied TEXT: the same for a missing permission. Any user may run `server --check`, so it only warns.
+denied() {
+    if [ "$checking" = installation ]; then refuse "$1"; else echo "warning: this user could not start the server here: $1" >&"$text"; fi
+}
+
+# warn TEXT: for what the check cannot vouch. It changes no exit code.
+warn() {
+    if [ "$checking" = installation ]; then export ZABRA_CHECK_WARNINGS+=$1$'\n'; else echo "warning: $1" >&"$text"; fi
+}
+
+# untried FLAG TEST: the check's JVM runs without this flag.
+untried() { warn "the check has not tried $1. Start a test server with that flag on this Java, and see $2."; }
+
+# try_option FLAG [HARMLESS-FORM]: lets a JVM read the flag. That JVM stops at the last flag, so it never starts.
+try_option() {
+    local flag said unlock=()
+    [[ $1 != -XX:* ]] || ! chosen -XX:+IgnoreUnrecognizedVMOptions || return 0
+    for flag in "${theirs[@]}"; do
+        [[ $flag != -XX:+Unlock* ]] || unlock+=("$flag")
+    done
+    said=$(unset "${JVM_VARIABLES[@]}" && "$java_home/bin/java" ${unlock[@]+"${unlock[@]}"} "${2:-$1}" -Xlast-flag -version 2>&1) || true
+    [[ $said != *"Could not create"* || $said == *-Xlast-flag* ]] || refuse "$1: this Java refuses the flag: ${said%%$'\n'*}"
+}
+
+# try_log FLAG: the same for -Xlog:SELECTION:FILE:DECORATORS:OPTIONS. The JVM would open the file at once, so the trial has none.
+try_log() {
+    local parts='^(-Xlog:[^:]*):((file=)?"[^"]*"|[^:]*):?([^:]*):?(.*)$' option='(filecount=[0-9]{1,3}|filesize=[0-9]+[kKmMgG]?)'
+    local options="^($option(,$option)?)?\$"
+    if [[ $1 =~ $parts ]]; then
+        set -- "$1" "${BASH_REMATCH[1]}:stdout:${BASH_REMATCH[4]}" "${BASH_REMATCH[5]}"
+        [[ $3 =~ $options ]] || untried "$1" "that it starts"
+    fi
+    try_option "$@"
+}
+
+# is_protected DIRECTORY: whether it is certain that not everybody can write to it.
+is_protected() { [[ $(ls -ld "$1/.") == d???????-* ]]; }
+
+# Puts the variables that zkServer.sh would give a server into `exports`, as commands. In a function they would stay local.
+server_environment() {
+    local file directory=${ZOOCFGDIR:-}
+    exports=
+    for file in ${files[@]+"${files[@]}"}; do
+        if [ ! -r "$file" ]; then
+            denied "user $(id -un) cannot read $file, so the server's flags are unknown."
+            return
+        fi
+        # The file is a script. In a directory such as /tmp anybody may have put it there.
+        if [[ -z ${ZOOCFGDIR:-} && ! -O $file ]] && ! is_protected "${file%/*}"; then
+            refuse "$file belongs to another user, and everybody can write to its directory. Set ZOOCFGDIR to the directory of the server's environment files."
+            return
+        fi
+        echo "zabra: reading $file" >&2
+        [ "$checking" != installation ] || "$BASH" -O extglob -n "$file" 2>/dev/null ||
+            refuse "$file has a syntax error, so the server may lack flags, also a required login. bash -n names the line."
+        [[ $(<"$file") != $'\xef\xbb\xbf'* ]] ||
+            warn "$file begins with a byte-order mark, so its first line has no effect, also a required login. Save the file without the mark."
+        directory=${file%/*}
+    done
+    # shellcheck disable=SC2016,SC2034
+    exports=$(ZOOCFGDIR=$directory ZOOBINDIR=$home/bin "$BASH" -c \
+        '. "$ZOOBINDIR/zkEnv.sh" >&2; zabra_merge_flags; export -n SHELLOPTS BASHOPTS; export -p' | grep '') ||
+        refuse "an environment file${directory:+ in $directory} ends the script, so zkServer.sh would start no server."
+}
+
+# is_made_at_start DIRECTORY: whether this is the log directory, and this user can create it.
+is_made_at_start() {
+    local path=${log_directory%/}
+    [[ ${1/\/bin\/../} == "${path/\/bin\/../}" ]] || return 1
+    while [ ! -e "$path" ]; do path=$(dirname "$path"); done
+    [[ -d $path && -w $path ]]
+}
+
+# verify_flags FLAG...: tests the files and ports in the flags that a check leaves out.
+verify_flags() {
+    local flag file jmx=-Dcom.sun.management.jmxremote
+    local yaml='[=:]([^=:,]+\.ya?ml)$' log='^-Xlog(gc|:[^:]*):(file=)?"?([^:"]+)'
+    for flag; do
+        case $flag in
+            -javaagent:* | -agentpath:*)
+                file=${flag#*:}
+                file=${file%%=*}
+                [ -r "$file" ] || refuse "${flag%%=*}: cannot read $file, so the server would not start."
+                if [[ $flag =~ $yaml && ! -r ${BASH_REMATCH[1]} ]]; then
+                    refuse "${flag%%=*}: cannot read ${BASH_REMATCH[1]}, so the server would not start."
+                fi
+                # An agent's options may contain a password.
+                untried "${flag%%=*}" "that it starts, and that the agent works. An agent for an older Java can end the JVM"
+                ;;
+            -agentlib:jdwp* | -Xrunjdwp*) untried "$flag" "that it starts" ;;
+            -XX:StartFlightRecording*) untried "$flag" "that it starts, and that it writes the recording" ;;
+            -XX:+AlwaysPreTouch) untried "$flag" "that the machine has the memory for its whole heap" ;;
+            -verbose* | -XX:+Print*) try_option "$flag" ;;
+            -Xlog*)
+                [[ $flag == -Xloggc:* ]] || try_log "$flag"
+                [[ $flag =~ $log && ${BASH_REMATCH[3]} != std??? ]] || continue
+                file=${BASH_REMATCH[3]}
+                if [[ ! -w $file && ! -w $(dirname "$file") ]] && ! is_made_at_start "$(dirname "$file")"; then
+                    denied "$flag: user $(id -un) cannot write $file."
+                fi
+                ;;
+            "$jmx".port=* | "$jmx".rmi.port=* | "$jmx".local.port=*)
+                [[ ${flag#*=} =~ ^[0-9]{1,5}$ && $((10#${flag#*=})) -le 65535 ]] || refuse "$flag: this is no port."
+                untried "$flag" "that it can open the port, and that your monitor can connect"
+                ;;
+        esac
+    done
+}
