@@ -58,7 +58,7 @@ sort_jars() {
     done
 }
 
-# java_arguments FILE: how the server is started. The reasons of the flags that are not said here are in bin/zabra.
+# java_arguments FILE: how the server is started. The reasons of the flags that are not said here are in bin/launcher.
 java_arguments() {
     cat >"$1" <<'ARGS'
 # The rest is for compiled code, stacks, network buffers, and the page cache.

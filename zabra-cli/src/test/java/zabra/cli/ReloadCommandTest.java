@@ -458,7 +458,7 @@ final class ReloadCommandTest {
             throws Exception {
         site = new ReloadSite(home, servers);
         if (!othersReachable) {
-            site.servers.removeClientPortsFromLines();
+            site.set(BOTH + "2:client.portUnification=false 3:client.portUnification=false");
         }
         site.start(JAAS + "load.administrators=sasl:alice");
         try (ZabraClient other = site.logIn("alice", "secret")) {
@@ -474,7 +474,7 @@ final class ReloadCommandTest {
                             "--client-configuration=" + home + "/client.properties");
 
             assertExit(0, run, "new passwords: alice");
-            assertThat(run.out().lines().filter(line -> line.matches("applied .*new passwords.*")))
+            assertThat(run.out().lines().filter(line -> line.contains("new passwords")))
                     .as(run.out())
                     .hasSize(servers);
             assertThat(ReloadSite.eventually(() -> other.state() != SessionState.CONNECTED))

@@ -22,6 +22,7 @@ public final class AotCache {
 
     private static final String CACHE = "zabra.aot";
     private static final String CLASS_LIST = "classes";
+    private static final long SCRATCH_BYTES = 1L << 30;
 
     /** Only classes: no profiles and no machine code. Decision 0034 has the reasons. */
     private static final List<String> TRAINING =
@@ -60,7 +61,7 @@ public final class AotCache {
         if (!Files.isWritable(target.path().getParent())) {
             throw new IOException(target.path().getParent() + " cannot be written");
         }
-        Path directory = Files.createTempDirectory("zabra-aot-");
+        Path directory = Files.createTempDirectory(scratch(), "zabra-aot-");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory), "shutdown"));
         try {
             out.println("Training: running temporary servers for about 20 seconds");
@@ -99,6 +100,17 @@ public final class AotCache {
         List<String> flags =
                 joined(fitting(cache, flag), required(cache.path().getFileName().toString()));
         return TrainingServer.startsJvm(launcher, cache.path().getParent(), flags);
+    }
+
+    /** The default directory for temporary files may be on the disk of a server's log. */
+    private static Path scratch() {
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Path memory = Path.of("/dev/shm");
+        return temporary.equals(Path.of("/tmp"))
+                        && Files.isWritable(memory)
+                        && memory.toFile().getUsableSpace() >= SCRATCH_BYTES
+                ? memory
+                : temporary;
     }
 
     private static List<String> fitting(CacheFile cache, String flag) {
