@@ -19,7 +19,7 @@ public enum Work implements Executor {
     /** Looks at something that may hang, such as a disk. */
     STATUS("zabra-status", 2),
     /** Work for which nobody waits. */
-    BACKGROUND("zabra-background", 2),
+    BACKGROUND("zabra-background", 2, 16),
     /** Handshakes get half of the cores, because connected clients need the other half. */
     TLS("zabra-tls", 1, Math.max(1, Runtime.getRuntime().availableProcessors() / 2)),
     /** The system's look-ups of names. */
@@ -39,9 +39,8 @@ public enum Work implements Executor {
     @SuppressWarnings("ImmutableEnumChecker")
     private final Workers workers;
 
-    /** For work whose callers limit the number of tasks. */
     Work(String name, int reserved) {
-        this(name, reserved, Integer.MAX_VALUE);
+        this(name, reserved, 256);
     }
 
     Work(String name, int reserved, int max) {

@@ -124,7 +124,9 @@ final class ConfigurationReferenceTest {
                         QuorumSaslKeys.PROVES,
                         QuorumSaslKeys.DEMANDS,
                         AccessKeys.ENFORCE_AUTH,
-                        AccessKeys.ENFORCE_SCHEMES);
+                        AccessKeys.ENFORCE_SCHEMES,
+                        SessionKeys.SESSION_TIMEOUT_MIN,
+                        SessionKeys.SESSION_TIMEOUT_MAX);
         for (Applied<?> key : KeyCatalog.applied()) {
             assertThat(key.names().key().matches(names))
                     .as(key.names().key())
