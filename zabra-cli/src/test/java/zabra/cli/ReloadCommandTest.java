@@ -457,10 +457,11 @@ final class ReloadCommandTest {
     void anAdministratorReloadsHerOwnNewPassword(int servers, boolean othersReachable)
             throws Exception {
         site = new ReloadSite(home, servers);
+        site.start(BOTH + JAAS + "load.administrators=sasl:alice");
         if (!othersReachable) {
-            site.set(BOTH + "2:client.portUnification=false 3:client.portUnification=false");
+            String onlyTls = "2:client.portUnification=false 3:client.portUnification=false";
+            assertExit(0, site.reload(onlyTls, "--all", "--yes"));
         }
-        site.start(JAAS + "load.administrators=sasl:alice");
         try (ZabraClient other = site.logIn("alice", "secret")) {
             other.get("/zookeeper/zabra/limits").await();
             site.writeJaas("user_alice=new", "", "");
@@ -473,7 +474,7 @@ final class ReloadCommandTest {
                             "--server=" + site.servers.address(1),
                             "--client-configuration=" + home + "/client.properties");
 
-            assertExit(0, run, "new passwords: alice");
+            assertExit(0, run, othersReachable ? "Reloaded: server 1" : "Reloaded: server 2");
             assertThat(run.out().lines().filter(line -> line.contains("new passwords")))
                     .as(run.out())
                     .hasSize(servers);
