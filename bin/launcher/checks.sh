@@ -2,7 +2,7 @@
 # What `check` and `server --check` test before Java starts: the environment files, and the flags that their JVM does not get.
 : "${home:?}" "${checking:?}" "${text:?}"
 # bin/zabra sets these before it calls the functions that read them.
-: "${files:-}" "${java_home:-}" "${log_directory:-}" "${theirs:-}"
+: "${files:-}" "${java_home:-}" "${theirs:-}"
 
 # refuse TEXT: `server --check` ends with its code for a bad configuration. `check` puts the text into its report.
 refuse() {
@@ -75,27 +75,13 @@ server_environment() {
         refuse "an environment file${directory:+ in $directory} ends the script, so zkServer.sh would start no server."
 }
 
-# is_made_at_start DIRECTORY: whether this is the log directory, and this user can create it.
-is_made_at_start() {
-    local path=${log_directory%/}
-    [[ ${1/\/bin\/../} == "${path/\/bin\/../}" ]] || return 1
-    while [ ! -e "$path" ]; do path=$(dirname "$path"); done
-    [[ -d $path && -w $path ]]
-}
-
-# verify_flags FLAG...: tests the files and ports in the flags that a check leaves out.
+# verify_flags FLAG...: tests the flags that a check leaves out. The class JvmFiles tests the files that they name.
 verify_flags() {
-    local flag file jmx=-Dcom.sun.management.jmxremote
-    local yaml='[=:]([^=:,]+\.ya?ml)$' log='^-Xlog(gc|:[^:]*):(file=)?"?([^:"]+)'
+    local flag jmx=-Dcom.sun.management.jmxremote
     for flag; do
         case $flag in
             -javaagent:* | -agentpath:*)
-                file=${flag#*:}
-                file=${file%%=*}
-                [ -r "$file" ] || refuse "${flag%%=*}: cannot read $file, so the server would not start."
-                if [[ $flag =~ $yaml && ! -r ${BASH_REMATCH[1]} ]]; then
-                    refuse "${flag%%=*}: cannot read ${BASH_REMATCH[1]}, so the server would not start."
-                fi
+                export ZABRA_CHECK_FLAGS+=$flag$'\n'
                 # An agent's options may contain a password.
                 untried "${flag%%=*}" "that it starts, and that the agent works. An agent for an older Java can end the JVM"
                 ;;
@@ -105,11 +91,7 @@ verify_flags() {
             -verbose* | -XX:+Print*) try_option "$flag" ;;
             -Xlog*)
                 [[ $flag == -Xloggc:* ]] || try_log "$flag"
-                [[ $flag =~ $log && ${BASH_REMATCH[3]} != std??? ]] || continue
-                file=${BASH_REMATCH[3]}
-                if [[ ! -w $file && ! -w $(dirname "$file") ]] && ! is_made_at_start "$(dirname "$file")"; then
-                    denied "$flag: user $(id -un) cannot write $file."
-                fi
+                export ZABRA_CHECK_FLAGS+=$flag$'\n'
                 ;;
             "$jmx".port=* | "$jmx".rmi.port=* | "$jmx".local.port=*)
                 [[ ${flag#*=} =~ ^[0-9]{1,5}$ && $((10#${flag#*=})) -le 65535 ]] || refuse "$flag: this is no port."

@@ -22,6 +22,7 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.run.ServerExit;
 import zabra.server.selfcheck.checklist.RootAcl;
+import zabra.server.serving.start.JvmFiles;
 import zabra.server.serving.start.StartInputs;
 import zabra.server.serving.start.StartTrial;
 import zabra.server.serving.start.StartTrial.Step;
@@ -136,6 +137,12 @@ final class ServerCommand extends Subcommand {
         loaded.warnings().forEach(this::warn);
         PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(this::warn);
         loaded.settings().forEach(report::say);
+        for (JvmFiles.Problem problem : JvmFiles.ofCheck(System.getenv())) {
+            if (!problem.ofThisUser()) {
+                return refuse(problem.text());
+            }
+            warn(NO_START + problem.text());
+        }
         try {
             StartTrial trial =
                     new StartTrial(loaded.withFile(), this::warn)

@@ -21,6 +21,7 @@ import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Subcommand;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.serving.start.JvmFiles;
 import zabra.tools.check.CheckReport;
 import zabra.tools.check.Preflight;
 import zabra.tools.connect.ServerAddress;
@@ -141,6 +142,8 @@ public final class CheckCommand extends Subcommand {
                 .getOrDefault("ZABRA_CHECK_WARNINGS", "")
                 .lines()
                 .forEach(preflight::addEnvironmentWarning);
+        JvmFiles.ofCheck(System.getenv())
+                .forEach(problem -> preflight.addEnvironmentProblem(problem.text()));
         CheckReport found =
                 switch (checked) {
                     case CONFIG -> {

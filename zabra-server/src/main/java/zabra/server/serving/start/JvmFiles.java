@@ -35,6 +35,12 @@ public final class JvmFiles {
 
     private JvmFiles() {}
 
+    /** For the flags that bin/zabra has kept from the JVM of a check. */
+    public static List<Problem> ofCheck(Map<String, String> environment) {
+        return problems(
+                environment.getOrDefault("ZABRA_CHECK_FLAGS", "").lines().toList(), environment);
+    }
+
     public static List<Problem> problems(List<String> flags, Map<String, String> environment) {
         List<Problem> found = new ArrayList<>();
         for (String flag : flags) {
