@@ -173,12 +173,11 @@ public final class MemberProbes {
         long sid = member.sid();
         boolean isOwn = sid == ownId;
         boolean expected = withFacts.contains(sid) || isOwn;
-        CompletableFuture<Optional<ServerFacts>> call = Survey.start(() -> facts(sid));
-        if (!expected) {
-            // ZooKeeper's quorum port may never answer, and srvr needs time, too.
-            call.completeOnTimeout(Optional.empty(), PATIENCE_MILLIS / 2, TimeUnit.MILLISECONDS);
-        }
-        Optional<ServerFacts> facts = call.join();
+        // ZooKeeper's quorum port may never answer, and srvr needs time, too.
+        Optional<ServerFacts> facts =
+                expected
+                        ? facts(sid)
+                        : Survey.within(PATIENCE_MILLIS / 2, Optional.empty(), () -> facts(sid));
         String place =
                 place(
                         member,
