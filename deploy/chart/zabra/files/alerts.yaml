@@ -68,7 +68,7 @@ groups:
         annotations:
           summary: 'No server has a recent backup. Read the log of the backup.'
       - alert: ZabraNeedsAttention
-        expr: finding{job="zabra", id=~"server-outside|server-no-member|server-lags|server-log-missing|server-log-lost|saved-copy|ensemble-members-differ|ensemble-settings|access-ignored"}
+        expr: finding{job="zabra", id=~"server-outside|server-no-member|server-lags|server-late|server-log-missing|server-log-lost|saved-copy|ensemble-members-differ|ensemble-settings|access-ignored"}
         for: 30m
         annotations:
           summary: '{{ or $labels.pod $labels.instance }} has found {{ $labels.id }}. Run zabra status.'

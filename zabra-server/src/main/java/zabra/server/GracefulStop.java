@@ -67,7 +67,7 @@ final class GracefulStop {
         scaling.ifPresent(
                 voters -> voters.awaitRemoval(pauses(Math.max(REMOVAL_SECONDS, seconds))));
         if (seconds > 0) {
-            pages.awaitOtherVoters(ensemble, members::ask, pauses(seconds));
+            pages.awaitOtherVoters(ensemble, () -> members.judge().servers(), pauses(seconds));
         }
     }
 

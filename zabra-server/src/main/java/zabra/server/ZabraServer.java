@@ -208,7 +208,7 @@ public final class ZabraServer implements AutoCloseable {
                         listener,
                         clock);
         probes = newProbes();
-        findings = new OpenFindings(facts::withoutNewEvidence, probes::judge);
+        findings = new OpenFindings(facts::withoutNewEvidence, probes::judgeAllAnswers);
         status.connect(loops, listener, ports, capacity, facts::hiddenFaults, findings::get);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);

@@ -38,7 +38,7 @@ final class AlertsTest {
             "sync-off backup-none ensemble-fragile server-alone ensemble-zone ensemble-versions"
                 + " ensemble-memory tree-open purge-off tls-off administrator-none disk-unguarded"
                 + " join-open reconfig-off ensemble-down ensemble-members-unknown"
-                + " ensemble-quorum-unknown ensemble-failover-unknown server-late server-unasked"
+                + " ensemble-quorum-unknown ensemble-failover-unknown server-unasked"
                 + " server-details-unknown backup-store-unknown backup-unknown"
                 + " ensemble-zone-unknown";
 

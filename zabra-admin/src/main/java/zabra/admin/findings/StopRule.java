@@ -5,7 +5,7 @@ public enum StopRule {
     NONE(""),
     OUTAGE("The named servers may stop, with an outage."),
     DISCOUNTS("This server may stop. The others cannot rely on it."),
-    UNKNOWN("The answer is unknown."),
+    UNKNOWN("It is unknown whether a server that serves may stop."),
     DOUBTS("The answer is unknown for this server."),
     ENDANGERS("The named servers must not stop, because the quorum needs them."),
     OVERLOADS("The named servers must not stop, because their clients need them."),

@@ -101,6 +101,10 @@ public record ServerFacts(
             return new Connections(open, max, addressMax, Arrays.stream(busiest).boxed().toList());
         }
 
+        public boolean hasAllGroups() {
+            return busiest.size() == 1 << GROUP_BITS;
+        }
+
         /** The share of the nearest limit that is used. */
         public double share() {
             return Math.max((double) open / max, (double) Collections.max(busiest) / addressMax);

@@ -36,6 +36,9 @@ public record MemberStatus(
 
     private static final String ZABRA = "-zabra-";
 
+    /** The revisions of the releases before 0.4.0. */
+    private static final String RELEASES_WITHOUT_FACTS = "c3034e4|80b47c2|18408dc|f83ddda";
+
     /** A server's connections and received packets, at a time of our monotonic clock. */
     public record Counters(int connections, long requests, long millis) {
         public static final Counters UNKNOWN = new Counters(-1, -1, -1);
@@ -167,6 +170,12 @@ public record MemberStatus(
         return build.isEmpty() ? "" : "ZooKeeper " + build.replaceFirst("[-, ].*", "");
     }
 
+    /** Whether a server of this {@link #version} answers the question for its facts. */
+    public static boolean hasFacts(String version) {
+        return version.startsWith("Zabra")
+                && !version.matches("Zabra (" + RELEASES_WITHOUT_FACTS + ")");
+    }
+
     /** The zones by server id, of the servers that name one. */
     public static Map<Long, String> zones(List<MemberStatus> servers) {
         Map<Long, String> zones = new TreeMap<>();
@@ -231,6 +240,12 @@ public record MemberStatus(
 
     public boolean isLate() {
         return obstacle == Obstacle.LATE;
+    }
+
+    /** Empty if the server has not told them in the form of this release. */
+    public Optional<ServerFacts.Connections> connections() {
+        return facts.flatMap(told -> told.evidence().connections())
+                .filter(ServerFacts.Connections::hasAllGroups);
     }
 
     public Evidence evidence() {

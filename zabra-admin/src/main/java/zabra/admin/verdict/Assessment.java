@@ -72,7 +72,7 @@ public record Assessment(
      * The verdict of the {@link Judge} about one server.
      *
      * @param stopFindings the ids of the findings behind that verdict
-     * @param excused the servers whose role alone has counted for a yes; empty if there are none
+     * @param excused the servers that cannot tell all facts behind a yes; empty if there are none
      */
     public record Stop(String mayStop, List<String> stopFindings, Optional<List<Long>> excused) {
 

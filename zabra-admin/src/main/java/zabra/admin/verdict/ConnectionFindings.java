@@ -25,7 +25,7 @@ record ConnectionFindings(EnsembleStatus status) {
         Map<String, List<Long>> byLimit = new TreeMap<>();
         for (MemberStatus server : status.servers()) {
             if (server.serves() && tolerance.survives(Set.of(server.sid()))) {
-                connections(server)
+                server.connections()
                         .flatMap(own -> exceededLimit(server.sid(), own))
                         .ifPresent(limit ->
                                 byLimit.computeIfAbsent(limit, _ -> new ArrayList<>())
@@ -46,15 +46,11 @@ record ConnectionFindings(EnsembleStatus status) {
                 .toList();
     }
 
-    private static Optional<Connections> connections(MemberStatus server) {
-        return server.facts().flatMap(facts -> facts.evidence().connections());
-    }
-
     private Optional<String> exceededLimit(long sid, Connections own) {
         List<Optional<Connections>> others =
                 status.servers().stream()
                         .filter(one -> one.serves() && one.sid() != sid)
-                        .map(ConnectionFindings::connections)
+                        .map(MemberStatus::connections)
                         .toList();
         if (own.open() > room(others, other -> other.max() - other.open())) {
             return Optional.of("maxCnxns, or their limit of open files");

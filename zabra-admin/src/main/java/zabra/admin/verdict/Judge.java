@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
+import zabra.admin.findings.StopRule;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.Evidence;
@@ -60,10 +61,10 @@ public final class Judge {
         return quorum;
     }
 
-    /** The servers whose role alone counts, because they cannot tell their facts. */
+    /** The servers that cannot tell all their facts. Releases before 0.7.0 lack the connections. */
     public List<Long> excused() {
         return servers().stream()
-                .filter(one -> one.evidence() == Evidence.CANNOT_TELL)
+                .filter(one -> !one.evidence().isMissing() && one.connections().isEmpty())
                 .map(MemberStatus::sid)
                 .toList();
     }
@@ -73,7 +74,19 @@ public final class Judge {
      */
     public Optional<Finding> dangerOf(Membership next) {
         return new FailoverFindings(new EnsembleStatus(next, servers(), -1, 0), Set.of())
-                .presentDanger();
+                .presentDanger()
+                .or(() ->
+                        findings.stream()
+                                .filter(found ->
+                                        found.stop() == StopRule.UNKNOWN
+                                                && !isExcused(found)
+                                                && found.servers().stream().anyMatch(next::isVoter))
+                                .findFirst()
+                                .map(found ->
+                                        found.saying(
+                                                "It is unknown whether the voters that remain could"
+                                                        + " go on.",
+                                                "See zabra status.")));
     }
 
     public StopVerdict mayStop(long sid) {

@@ -46,7 +46,8 @@ final class AssessmentTest {
         Optional<Long> logWaitMillis = Optional.of(0L);
         Finding own = FindingKind.SAVED_COPY.fine("None.");
         List<String> accepted = List.of();
-        Optional<ServerFacts.Connections> connections = Optional.empty();
+        Optional<ServerFacts.Connections> connections =
+                Optional.of(ServerFacts.Connections.of(Map.of(), 1000, 60));
 
         Server(long sid) {
             zone = "z" + sid;
@@ -514,7 +515,7 @@ final class AssessmentTest {
     @Test
     void aYesNamesTheServersThatItExcuses() {
         assertThat(assess().servers()).allMatch(one -> one.stop().excused().isEmpty());
-        server(3).logWaitMillis = Optional.empty();
+        server(3).connections = Optional.of(new ServerFacts.Connections(1, 1, 1, List.of(1)));
         assertThat(assess().servers())
                 .allMatch(one -> one.stop().excused().equals(Optional.of(List.of(3L))));
     }
@@ -531,5 +532,12 @@ final class AssessmentTest {
                             servers.keySet().stream().map(this::status).toList());
             assertThat(judge.dangerOf(three).isPresent()).isEqualTo(slow == 3);
         }
+        all(one -> one.own = FindingKind.SERVER_LATE.found("Late."));
+        assertThat(
+                        Judge.of(
+                                        Optional.of(Membership.parse(lines)),
+                                        servers.keySet().stream().map(this::status).toList())
+                                .dangerOf(three))
+                .isPresent();
     }
 }

@@ -12,6 +12,7 @@ import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.findings.StopRule;
+import zabra.admin.survey.Evidence;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.verdict.Findings;
 import zabra.admin.verdict.Judge;
@@ -77,7 +78,7 @@ final class EnsembleCheck {
                         .filter(target -> target.isOwn() && !allMustServe)
                         .flatMapToLong(target -> target.sid().stream())
                         .findFirst();
-        each = new StopCheck(judge, headings, report).check(own, notes());
+        each = new StopCheck(judge, headings, report).check(own, notes(judge));
     }
 
     /**
@@ -85,14 +86,16 @@ final class EnsembleCheck {
      * the files of all servers, and then checks each server on its own machine. A migration checks
      * beside ZooKeeper, which cannot ask the other members.
      */
-    private Set<String> notes() {
+    private Set<String> notes(Judge judge) {
         Set<String> ids = new TreeSet<>();
         Optional<ServerProbe> own =
                 servers.stream().filter(one -> one.target().isOwn()).findFirst();
         if (allMustServe || own.isPresent()) {
             ids.add(FindingKind.RESTART_UNKNOWN.id());
         }
-        if (own.filter(one -> one.status().isZooKeeper()).isPresent()) {
+        if (own.filter(one -> one.status().isZooKeeper()).isPresent()
+                && judge.servers().stream()
+                        .noneMatch(one -> one.serves() && one.evidence() == Evidence.LATE)) {
             ids.add(FindingKind.SERVER_DETAILS_UNKNOWN.id());
         }
         return ids;

@@ -111,8 +111,7 @@ record StopCheck(Judge judge, Map<Long, String> headings, CheckReport report) {
                             found.remedy());
         }
         if (!decisive) {
-            // A changed file is the reason for the restart, so it needs no advice. Nor does what
-            // the stop excuses.
+            // A changed file is the reason for the restart, and an excused finding needs no advice.
             boolean advises =
                     !found.is(FindingKind.RESTART_DIFFERS) && found.severity() != Severity.UNKNOWN;
             under.add(

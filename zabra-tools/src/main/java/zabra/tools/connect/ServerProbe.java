@@ -170,13 +170,15 @@ public final class ServerProbe {
                                         .call()
                                         .read(JsonReader.read(text(OwnWord.MYID.text())))
                                         .id());
-            } else if (!text.isEmpty()) {
+            } else {
                 take(
                         Operations.FACTS.call().read(JsonReader.read(text)),
                         System.currentTimeMillis());
             }
         } catch (IOException e) {
-            if (!refusesFacts && (isZabra() || e instanceof SocketTimeoutException)) {
+            if (!refusesFacts
+                    && (MemberStatus.hasFacts(MemberStatus.version(summary.build()))
+                            || e instanceof SocketTimeoutException)) {
                 noteLate();
             }
         }

@@ -65,7 +65,8 @@ public final class EnsembleReport {
     public JsonObject json() {
         return new JsonObject()
                 .put("version", Long.toHexString(status.membership().version()))
-                .put("quorum", verdict.quorum())
+                // A follower shows that there is a leader. Released scripts rely on that.
+                .put("quorum", verdict.quorum() || status.hasUnseenLeader())
                 .put("survivesOneFailure", verdict.mayFail().orElse(0) > 0)
                 .put("servers", status.servers().stream().map(this::json))
                 .put("unseen", status.unseen())

@@ -60,7 +60,7 @@ public final class StatusText {
         if (stop.isYes() && !stop.stopFindings().isEmpty()) {
             return "yes, with an outage";
         }
-        return stop.mayStop() + stop.excused().map(_ -> ", by roles").orElse("");
+        return stop.mayStop() + stop.excused().map(_ -> ", partly unchecked").orElse("");
     }
 
     private static String line(String label, String text) {

@@ -38,7 +38,7 @@ import zabra.tools.status.StatusText;
 class EnsembleCheckTest {
     private static final String OLD = "3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c";
     private static final String NEW = "3.9.5-293c895a8d966a3ecb92872be4a1daf87d725da2";
-    private static final String ZABRA = "3.9.5-zabra-1";
+    private static final String ZABRA = "3.9.5-zabra-f83ddda";
 
     private final Map<Integer, WordServer> servers = new TreeMap<>();
     private final StringWriter out = new StringWriter();
@@ -107,11 +107,12 @@ class EnsembleCheckTest {
     @ParameterizedTest
     @CsvSource({
         "safe is not executed because it is not in the whitelist., server-details-unknown",
-        "{\"sid\":, server-late"
+        "{\"sid\":, server-late",
+        "'', server-late"
     })
     void factsThatAreHiddenOrCutOffGiveNoYes(String answer, String id) throws IOException {
         migrate(1, 2, 3);
-        servers.get(3).says("safe", answer);
+        servers.get(3).is(3, "3.9.5-zabra-1", "follower", 0x100000005L).says("safe", answer);
         try (AdminClient client = client(Purpose.CHECK)) {
             CheckReport report = new CheckReport();
             new EnsembleCheck(Optional.empty(), false, false).check(client.search(), report);

@@ -1,5 +1,6 @@
 package zabra.tools.check;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -189,8 +190,10 @@ final class GeneratedEnsemble {
                         Optional.of(0L),
                         "",
                         Optional.of(
-                                new ServerFacts.Connections(
-                                        connections, 1000, 60, List.of(connections)))),
+                                ServerFacts.Connections.of(
+                                        Map.of(InetAddress.getLoopbackAddress(), connections),
+                                        1000,
+                                        60))),
                 List.of(ServerFacts.OwnFinding.of(own.found("Planted."))),
                 true,
                 List.of());

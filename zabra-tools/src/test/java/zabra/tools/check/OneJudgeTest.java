@@ -72,7 +72,9 @@ final class OneJudgeTest {
                                                 new EnsembleStatus(ensemble.members, answers, 5, 0))
                                         .json()
                                         .toString());
-        assertThat(listed.get("quorum")).isEqualTo(status.quorum());
+        if (answers.stream().anyMatch(MemberStatus::leads)) {
+            assertThat(listed.get("quorum")).isEqualTo(status.quorum());
+        }
         assertThat(listed.get("survivesOneFailure")).isEqualTo(status.mayFail().orElse(0) > 0);
         assertThat(
                         ((List<?>) listed.get("servers"))

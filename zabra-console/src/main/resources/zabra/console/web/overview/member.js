@@ -53,7 +53,7 @@ export function MemberCard({ member, server, confirmed }) {
 /** @param {Member} member */
 function mayStop({ mayStop: answer, stopFindings, excused }) {
   if (answer === "yes" && stopFindings.length > 0) return "May stop now, with an outage";
-  if (answer === "yes") return excused ? "May stop now, by roles" : "May stop now";
+  if (answer === "yes") return excused ? "May stop now, partly unchecked" : "May stop now";
   return answer === "no" ? "Must not stop now" : "Unknown whether it may stop";
 }
 

@@ -158,8 +158,7 @@ public final class OwnFacts {
                 .filter(one -> !diskWaits || one.severity() != Finding.Severity.OK)
                 .forEach(found::add);
         ofTree.ifPresent(known -> found.addAll(limits(known.capacity)));
-        // A near limit on connections is a warning only if a stop would exceed it. It is not fine
-        // either.
+        // Near a limit on connections, the ok line would be wrong. The judge decides on a warning.
         found.removeIf(one -> one.is(FindingKind.CAPACITY) && open.share() >= Usage.WARNING_SHARE);
         seen.ifPresent(known -> found.addAll(known.findings));
         ofTree.ifPresent(

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import zabra.admin.operations.Operations;
 import zabra.admin.reports.ServerFacts;
@@ -109,10 +110,21 @@ public final class MemberProbes {
 
     /** Judges the answers that have come after about a second. */
     public Judge judge() {
+        return judge(Probe::await);
+    }
+
+    /**
+     * Waits until each question has ended, so that a frozen member counts as down, and not as late.
+     */
+    public Judge judgeAllAnswers() {
+        return judge(probe -> probe.answer.join());
+    }
+
+    private Judge judge(Function<Probe, Optional<Sighting>> result) {
         Optional<QuorumStatus> member = status.member();
         return Judge.of(
                 member.map(QuorumStatus::membership),
-                member.map(this::ask).orElseGet(() -> List.of(alone())));
+                member.map(own -> ask(own, result)).orElseGet(() -> List.of(alone())));
     }
 
     private MemberStatus alone() {
@@ -121,8 +133,8 @@ public final class MemberProbes {
                 .orElseGet(() -> MemberStatus.late(0, ""));
     }
 
-    /** The status of each member, after about a second at most. */
-    public List<MemberStatus> ask(QuorumStatus quorum) {
+    private List<MemberStatus> ask(
+            QuorumStatus quorum, Function<Probe, Optional<Sighting>> result) {
         Membership all = quorum.membership();
         Member leader = all.members().get(quorum.leaderId());
         if (leader != null) {
@@ -132,7 +144,7 @@ public final class MemberProbes {
                 all.members().values().stream().map(member -> recent(member, all)).toList();
         return Roster.match(
                 all.members().keySet(),
-                asked.stream().flatMap(probe -> probe.await().stream()).toList(),
+                asked.stream().flatMap(probe -> result.apply(probe).stream()).toList(),
                 _ -> "its client address is unknown");
     }
 
@@ -207,8 +219,7 @@ public final class MemberProbes {
         if (seen.isZooKeeper()) {
             withFacts.remove(sid);
         }
-        boolean hasFacts =
-                withFacts.contains(sid) || !(seen.isZooKeeper() || seen.version().isEmpty());
+        boolean hasFacts = withFacts.contains(sid) || MemberStatus.hasFacts(seen.version());
         return at(
                 member,
                 OptionalLong.empty(),

@@ -28,8 +28,8 @@ public final class OpenFindings implements AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(10);
 
     /**
-     * A question for the facts renews each member's evidence. At this pace the question replaces
-     * the members' own renewal, and costs little.
+     * The members renew their evidence every 50 seconds anyway, so a question every 40 costs
+     * little.
      */
     private static final int TICKS_PER_SURVEY = 4;
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import zabra.admin.survey.MemberStatus;
 import zabra.consensus.quorum.Membership;
@@ -35,7 +35,6 @@ import zabra.server.config.HttpConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.Fatal;
 import zabra.server.run.Loggers;
-import zabra.server.telemetry.status.QuorumStatus;
 import zabra.server.telemetry.status.ServerStatus;
 import zabra.server.views.admin.AdminPages;
 import zabra.server.views.health.HealthPages;
@@ -268,20 +267,16 @@ public final class HttpPorts implements AutoCloseable {
      * @param pause waits a moment; false if the server has waited long enough
      */
     public void awaitOtherVoters(
-            EnsembleConfig ensemble,
-            Function<QuorumStatus, List<MemberStatus>> members,
-            BooleanSupplier pause) {
+            EnsembleConfig ensemble, Supplier<List<MemberStatus>> members, BooleanSupplier pause) {
         if (status != null) {
-            QuorumStatus own = status.member().orElseThrow();
-            Membership now = own.membership();
+            Membership now = status.member().orElseThrow().membership();
             VoterPages others =
                     new VoterPages(
                             ensemble.sid(),
                             now,
                             healthPort,
                             VoterPages.client(present.tls(), certificates));
-            new StopWait(ensemble.sid(), now, others::readiness, () -> members.apply(own), health)
-                    .await(pause);
+            new StopWait(ensemble.sid(), now, others::readiness, members, health).await(pause);
         }
     }
 

@@ -28,8 +28,8 @@ public final class VoterScaling implements AutoCloseable {
     private static final int PERIOD_MILLIS = 2_000;
 
     /**
-     * The deleted pod ends in any case, and the others then need a quorum without its vote. So a
-     * removal waits only this often.
+     * The deleted pod ends in any case, and the others then need a quorum without its vote. So all
+     * removals of one scaling wait for this many rounds at most.
      */
     static final int DANGER_ROUNDS = 5;
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,9 +20,10 @@ public final class JvmFiles {
     private static final Pattern AGENT =
             Pattern.compile("(-javaagent|-agentpath):([^=]*)(?:=(.*))?");
     private static final Pattern AGENT_YAML = Pattern.compile("(?:^|[=:])([^=:,]+\\.ya?ml)$");
+    private static final Pattern NO_FILE = Pattern.compile("://|classpath:");
     private static final Pattern READ = Pattern.compile("(-XX:Flags|-XX:VMOptionsFile)=(.*)");
     private static final Pattern LOG =
-            Pattern.compile("-Xlog(?:gc|:[^:]*):(?:file=)?\"?([^:\"]+).*");
+            Pattern.compile("-Xlog(?:gc|:(?!async)[^:]*):(?:file=)?\"?([^:\"]+).*");
 
     /** The scripts create the directories that these variables name. */
     private static final List<String> LOG_DIRECTORIES =
@@ -50,7 +52,10 @@ public final class JvmFiles {
             if (agent.matches()) {
                 checkReadable(agent.group(1), agent.group(2), found);
                 AGENT_YAML
-                        .matcher(String.valueOf(agent.group(3)))
+                        .matcher(
+                                Optional.ofNullable(agent.group(3))
+                                        .filter(options -> !NO_FILE.matcher(options).find())
+                                        .orElse(""))
                         .results()
                         .forEach(yaml -> checkReadable(agent.group(1), yaml.group(1), found));
             } else if (read.matches()) {

@@ -193,7 +193,10 @@ public final class StartTrial {
         }
     }
 
-    /** A server that has agreed with others on the members may just have missed a change. */
+    /**
+     * It leaves out a server with stored members, because that server may only have missed a
+     * change.
+     */
     public static void checkVoters(ServerConfig next, TlsConfig tls, Certificates certificates)
             throws IOException {
         int port = next.http().health().port();

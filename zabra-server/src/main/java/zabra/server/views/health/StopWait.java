@@ -12,6 +12,7 @@ import zabra.admin.findings.Finding;
 import zabra.admin.findings.StopRule;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Mode;
+import zabra.admin.survey.MemberStatus.Obstacle;
 import zabra.admin.verdict.Judge;
 import zabra.admin.verdict.StopVerdict;
 import zabra.consensus.quorum.Membership;
@@ -105,9 +106,9 @@ public final class StopWait {
         Readiness page = seen.getOrDefault(sid, Readiness.READY);
         return page == Readiness.READY || page == Readiness.LEAVING
                 ? told.stream()
-                        .filter(one -> one.sid() == sid && one.hasAnswered())
+                        .filter(one -> one.sid() == sid && one.isReachable())
                         .findFirst()
-                        .orElse(MemberStatus.late(sid, ""))
+                        .orElse(MemberStatus.of(sid, "", Mode.FOLLOWING, "").with(Obstacle.LATE))
                 : MemberStatus.of(sid, "", Mode.SEARCHING, "");
     }
 
@@ -130,8 +131,9 @@ public final class StopWait {
                 members.voters().stream().map(sid -> voter(sid, seen, told)).toList();
         StopVerdict verdict =
                 Judge.of(Optional.of(members), voters).mayStop(self, leaving, Set.of());
-        return verdict.first(StopRule.ENDANGERS)
-                .or(() ->
+        Optional<Finding> danger = verdict.first(StopRule.ENDANGERS);
+        unknownRounds = danger.isPresent() ? 0 : unknownRounds;
+        return danger.or(() ->
                         verdict.first(StopRule.UNKNOWN)
                                 .filter(_ -> ++unknownRounds <= UNKNOWN_ROUNDS))
                 .map(Finding::sentences);

@@ -27,6 +27,8 @@ final class JvmFilesTest {
                 "-Xlog:all=warning:stderr|",
                 "-Xlog:gc::time|",
                 "-Xlog:disable|",
+                "-Xlog:async:DIR/gone/stall|",
+                "-javaagent:DIR/agent.jar=config=https://u:secret@host/a.yaml|",
                 "-javaagent:DIR/agent.jar=password=secret|",
                 "-javaagent:DIR/gone.jar=password=secret|gone.jar",
                 "-javaagent:DIR/agent.jar=7071:DIR/gone.yaml|gone.yaml",

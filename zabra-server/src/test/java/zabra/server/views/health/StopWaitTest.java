@@ -24,6 +24,7 @@ final class StopWaitTest {
     private final HealthPages pages = new HealthPages(() -> false, Optional.empty());
     private final Deque<Map<Long, Readiness>> answers = new ArrayDeque<>();
     private int pauses;
+    private boolean answersLate;
     private MemberStatus.Obstacle third = MemberStatus.Obstacle.NONE;
 
     /**
@@ -62,6 +63,9 @@ final class StopWaitTest {
     }
 
     private MemberStatus status(long sid) {
+        if (sid == 2 && answersLate) {
+            return MemberStatus.late(sid, "");
+        }
         return MemberStatus.of(sid, "", sid == 2 ? Mode.LEADING : Mode.FOLLOWING, "")
                 .with(sid == 3 ? third : MemberStatus.Obstacle.NONE);
     }
@@ -70,6 +74,12 @@ final class StopWaitTest {
     void waitsBrieflyForLateFacts() {
         third = MemberStatus.Obstacle.LATE;
         assertThat(pauses(others(READY, READY))).isEqualTo(StopWait.UNKNOWN_ROUNDS);
+    }
+
+    @Test
+    void lateFactsOfItsOwnDoNotEndTheWaitForAMissingVoter() {
+        answersLate = true;
+        assertThat(pauses(others(AWAY, READY))).isEqualTo(TIMEOUT);
     }
 
     private Map<Long, Readiness> answer() {
