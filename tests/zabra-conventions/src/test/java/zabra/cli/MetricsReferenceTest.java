@@ -9,10 +9,12 @@ import static zabra.conventions.ReferencePage.table;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,6 +81,11 @@ final class MetricsReferenceTest {
             // Some metrics appear only after a read, or a write beyond a quota.
             ensemble.run("get /app -s SERVER");
             ensemble.run(1, "set -s SERVER /app " + "x".repeat(101));
+            // The findings appear with their first renewal.
+            Instant late = Instant.now().plusSeconds(120);
+            while (!ensemble.metrics().contains("\nfinding{") && Instant.now().isBefore(late)) {
+                LockSupport.parkNanos(200_000_000);
+            }
             TYPE.matcher(ensemble.metrics())
                     .results()
                     .forEach(line -> types.put(line.group(1), line.group(2)));
