@@ -66,6 +66,16 @@ class MemberReplacementTest {
     @Test
     void allServersAreReplacedAgainAndAgain() throws Exception {
         ensemble = Ensemble.startChanging(directory, kinds(), SIZE, Ensemble.quick().unsynced());
+        try {
+            Load load = replaceUnderTheCanary();
+            // The trees of the servers are equal only after the canary has stopped writing.
+            System.out.println(load.check());
+        } finally {
+            ensemble.close();
+        }
+    }
+
+    private Load replaceUnderTheCanary() throws Exception {
         try (CanaryRun canary = startCanary()) {
             admin = new ZooKeeperAdmin(ensemble.connectString(), SESSION_MILLIS, _ -> {});
             admin.addAuthInfo("digest", ServerOptions.SUPER_AUTH.getBytes(StandardCharsets.UTF_8));
@@ -96,9 +106,7 @@ class MemberReplacementTest {
             assertThat(canary.summary().at().application().writes()).isPositive();
             assertThat(canary.summary().isBroken()).isFalse();
             admin.close();
-            System.out.println(load.check());
-        } finally {
-            ensemble.close();
+            return load;
         }
     }
 
