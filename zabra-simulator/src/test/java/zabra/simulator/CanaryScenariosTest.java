@@ -239,6 +239,21 @@ final class CanaryScenariosTest {
     }
 
     @Test
+    void aRefusedLookCountsInARunThatEndsBeforeAnyOtherRead() {
+        Site site = new Site(1);
+        site.start(NEW);
+        site.settle();
+        CanaryProcess.Stored stored = site.process.kill();
+        site.permit(Acl.WRITE);
+        site.start(stored);
+        int before = site.version();
+        site.ensemble.await("the canary writes", () -> site.version() > before);
+        assertThat(site.summary().found().gaps())
+                .extracting(Event.Notice::gap)
+                .contains(Gap.REFUSED);
+    }
+
+    @Test
     void aCanaryWithTheSamePathOnAnotherMachineIsNoLostFile() {
         Site site = new Site(1);
         site.start(NEW);

@@ -120,6 +120,9 @@ public final class Canary {
     private boolean wasCurrentAtStop;
     private @Nullable String failure;
 
+    /** It waits for the first write, because a run with a wrong login must leave no lasting gap. */
+    private @Nullable Answer refusedLook;
+
     public Canary(Plan plan, Host host, Consumer<Event> events) {
         this.plan = plan;
         this.host = host;
@@ -492,7 +495,16 @@ public final class Canary {
         if (isServed && seat.place != null && !seat.isLeaving) {
             outages.onServed(seat.place, writes, seat.sentMicros, queuedMicros);
         }
-        Checker.refusal(round, answers).ifPresent(this::onRefusal);
+        Optional<Answer> refusal = Checker.refusal(round, answers);
+        if (!hasWritten && Checker.hasPassedBarrier(answers)) {
+            refusedLook = refusal.orElse(refusedLook);
+        } else {
+            refusal.ifPresent(this::onRefusal);
+        }
+        if (hasWritten && refusedLook != null) {
+            onRefusal(refusedLook);
+            refusedLook = null;
+        }
     }
 
     private void onRefusal(Answer answer) {

@@ -170,8 +170,6 @@ final class Checker {
         ErrorCode expected = creates ? ErrorCode.NODEEXISTS : ErrorCode.NONODE;
         return answers.stream()
                 .skip(skipped)
-                // If the read of a look is refused, the later rounds tell what the canary may do.
-                .limit(answers.getFirst().action() == Action.BARRIER ? 1 : answers.size())
                 .takeWhile(answer -> !answer.isUnanswered())
                 .filter(answer ->
                         answer.action() != Action.EXISTS && answer.action() != Action.MEMBERS)
