@@ -15,7 +15,8 @@ checksum() {
     words "$text"
     for word in "${words[@]}"; do
         # Bash reads letters as digits in the base 64.
-        [[ $word == *[!0-9A-Za-z_]* ]] || sum=$(((sum * 1000003 + 64#0${word:0:8} + 64#0${word:8:8}) % 4294967291))
+        [[ $word == *[!0-9A-Za-z_]* ]] ||
+            sum=$((((sum * 1000003 + 64#0${word:0:8}) % 4294967291 * 1000003 + 64#0${word:8:8}) % 4294967291))
     done
     name=zabra-$sum-${#text}
 }

@@ -487,6 +487,22 @@ final class ReloadCommandTest {
     }
 
     @Test
+    void anAdministratorCannotRemoveHerOwnUser() throws Exception {
+        start(1, JAAS + "load.administrators=sasl:alice");
+        site.logIn("alice", "secret").close();
+        site.writeJaas("user_bob=secret", "", "");
+
+        assertExit(
+                1,
+                Run.of(
+                        "reload",
+                        "--yes",
+                        "--server=" + site.servers.address(1),
+                        "--client-configuration=" + home + "/client.properties"),
+                "would be no administrator's");
+    }
+
+    @Test
     void aSmallerRightDoesNotKeepALargerOneAlive() throws Exception {
         String key = "SASLAuthenticationProvider.superPassword";
         start(1, JAAS + "load.administrators=ip:127.0.0.1 " + key + "=secret");

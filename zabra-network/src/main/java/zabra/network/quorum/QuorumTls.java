@@ -3,6 +3,7 @@ package zabra.network.quorum;
 import io.netty.channel.Channel;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import zabra.network.threads.Work;
 import zabra.network.tls.Caller;
 import zabra.network.tls.Handshakes;
 import zabra.network.tls.PortMode;
@@ -49,7 +50,8 @@ public final class QuorumTls {
      */
     public static QuorumTls of(Supplier<TlsContext> context, boolean calls, PortMode accepts) {
         // With threads of their own: no storm of clients delays a vote.
-        return new QuorumTls(context, new Handshakes(HANDSHAKES_MAX), calls, accepts);
+        return new QuorumTls(
+                context, new Handshakes(HANDSHAKES_MAX, Work.MEMBER_TLS), calls, accepts);
     }
 
     /** A copy with other modes, for a probe. Any thread. */

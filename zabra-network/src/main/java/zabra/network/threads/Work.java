@@ -12,16 +12,25 @@ public enum Work implements Executor {
     WORD("zabra-word", 2, 32),
     /** Administrative operations. */
     REPORT("zabra-report", 2),
-    /** Questions to all members at once. */
+    /** Asks all members in parallel. */
     ASK("zabra-ask", 2),
-    /** Questions for which the caller waits only for a while. */
+    /** Runs a question whose caller has a timeout. */
     AWAIT("zabra-await", 2),
     /** Looks at something that may hang, such as a disk. */
     STATUS("zabra-status", 2),
     /** Work for which nobody waits. */
     BACKGROUND("zabra-background", 2, 16),
-    /** Handshakes get half of the cores, because connected clients need the other half. */
-    TLS("zabra-tls", 1, Math.max(1, Runtime.getRuntime().availableProcessors() / 2)),
+    /**
+     * The handshakes of clients get half of the cores, because connected clients need the other
+     * half.
+     */
+    TLS("zabra-tls", 1, halfOfTheCores()),
+    /** The handshakes of monitors and probes, which must not wait for those of clients. */
+    PAGE_TLS("zabra-tls", 1, halfOfTheCores()),
+
+    /** The same for other servers, so that no crowd of clients delays an election. */
+    MEMBER_TLS("zabra-tls", 1, halfOfTheCores()),
+
     /** The system's look-ups of names. */
     DNS("zabra-dns", 1),
     /** Reads the files while the caller fills the tree. */
@@ -33,7 +42,8 @@ public enum Work implements Executor {
     /** Sends and receives histories and snapshots. */
     SYNC("zabra-sync", 2);
 
-    private static final List<Work> OF_MEMBERS = List.of(RECOVERY, RESOLVER, SASL, SYNC);
+    private static final List<Work> OF_MEMBERS =
+            List.of(MEMBER_TLS, RECOVERY, RESOLVER, SASL, SYNC);
 
     // The reference is final, and Workers is thread-safe.
     @SuppressWarnings("ImmutableEnumChecker")
@@ -45,6 +55,10 @@ public enum Work implements Executor {
 
     Work(String name, int reserved, int max) {
         workers = new Workers(name, reserved, max);
+    }
+
+    private static int halfOfTheCores() {
+        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
     /** Starts the threads that a server needs until it closes the result. */

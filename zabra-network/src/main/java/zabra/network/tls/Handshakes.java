@@ -40,9 +40,10 @@ public final class Handshakes {
 
     /**
      * @param max at a time; 0 or less for any number
+     * @param work runs their computations
      */
-    public Handshakes(int max) {
-        this(max, System::nanoTime, Work.TLS);
+    public Handshakes(int max, Work work) {
+        this(max, System::nanoTime, work);
     }
 
     Handshakes(int max, LongSupplier nanos, Executor work) {

@@ -6,9 +6,12 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import zabra.bench.BenchException;
 import zabra.storage.DurableFiles;
@@ -22,6 +25,7 @@ public final class AotCache {
 
     private static final String CACHE = "zabra.aot";
     private static final String CLASS_LIST = "classes";
+    private static final String PREFIX = "zabra-aot-";
     private static final long SCRATCH_BYTES = 1L << 30;
 
     /** Only classes: no profiles and no machine code. Decision 0034 has the reasons. */
@@ -61,7 +65,9 @@ public final class AotCache {
         if (!Files.isWritable(target.path().getParent())) {
             throw new IOException(target.path().getParent() + " cannot be written");
         }
-        Path directory = Files.createTempDirectory(scratch(), "zabra-aot-");
+        Path directory =
+                Files.createTempDirectory(scratch(), PREFIX + ProcessHandle.current().pid() + "-");
+        deleteLeftovers(directory);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory), "shutdown"));
         try {
             out.println("Training: running temporary servers for about 20 seconds");
@@ -111,6 +117,28 @@ public final class AotCache {
                         && memory.toFile().getUsableSpace() >= SCRATCH_BYTES
                 ? memory
                 : temporary;
+    }
+
+    /** A killed training leaves its directory, which may take memory until the next boot. */
+    static void deleteLeftovers(Path own) {
+        try (Stream<Path> beside = Files.list(own.getParent())) {
+            for (Path other : beside.toList()) {
+                Matcher name =
+                        Pattern.compile(PREFIX + "(\\d{1,18})-.*")
+                                .matcher(other.getFileName().toString());
+                if (name.matches()
+                        && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()
+                        && Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)
+                        && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS)
+                                .equals(Files.getOwner(own))) {
+                    delete(other);
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            System.err.println(
+                    "zabra: the files of an earlier training could not be deleted: "
+                            + e.getMessage());
+        }
     }
 
     private static List<String> fitting(CacheFile cache, String flag) {

@@ -288,7 +288,12 @@ final class CanaryChart {
     }
 
     private void text(int x, int baseline, String attributes, String text) {
-        String escaped = Printable.line(text).replace("&", "&amp;").replace("<", "&lt;");
+        // XML allows neither of the last two characters.
+        String escaped =
+                Printable.line(text)
+                        .replaceAll("[\\x{FFFE}\\x{FFFF}]", "?")
+                        .replace("&", "&amp;")
+                        .replace("<", "&lt;");
         out.format(
                 "<text x=\"%d\" y=\"%d\" %s>%s</text>\n",
                 x, baseline, attributes, escaped.replace(">", "&gt;"));

@@ -80,7 +80,10 @@ public final class StateDirectory {
         return created;
     }
 
-    /** The files about the same servers come first, and then those that share a server. */
+    /**
+     * The files about the same servers come first, and then those that share a server. Of equal
+     * files, the one with the worst result comes first.
+     */
     private List<Stored> stored() throws IOException {
         List<Stored> stored = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
@@ -92,6 +95,8 @@ public final class StateDirectory {
         }
         stored.sort(
                 Comparator.comparingInt(this::distance)
+                        .thenComparing(each -> each.state().past().found().proofs().isEmpty())
+                        .thenComparing(each -> each.state().past().found().gaps().isEmpty())
                         .thenComparingInt(each -> each.file().toString().length())
                         .thenComparing(Stored::file));
         return stored;

@@ -24,7 +24,7 @@ import zabra.storage.DurableFiles;
  * Thread-safe.
  */
 public final class StateFile implements Closeable {
-    /** Release 0.6.0 reads only format 1, which has no history. So it cannot drop a finding. */
+    /** Release 0.6.0 refuses format 2, so it cannot overwrite the findings. */
     private static final int FORMAT = 2;
 
     private static final int BYTES_MAX = 16 << 20;
@@ -56,13 +56,16 @@ public final class StateFile implements Closeable {
      * The JSON in the {@link StateLock}.
      *
      * @param savedMillis the duration of the history that the state file had by then
+     * @param unsaved whether the last attempt to replace the state file has failed
      */
-    public record Note(String znode, long savedMillis, Write newest) {}
+    public record Note(String znode, long savedMillis, Write newest, boolean unsaved) {}
 
     private final Path file;
     private final Path real;
     private final StateLock lock;
     private volatile State state;
+    private volatile boolean unsaved;
+    private volatile Optional<Write> newestWrite = Optional.empty();
 
     private StateFile(Path file, Path real, StateLock lock, State state) {
         this.file = file;
@@ -135,6 +138,9 @@ public final class StateFile implements Closeable {
         } else if (note.znode().equals(state.znode())) {
             if (note.savedMillis() > state.past().span().durationMillis()) {
                 missEarlierWrites("Somebody has replaced " + file + " with an older copy.");
+            }
+            if (note.unsaved()) {
+                missEarlierWrites("An earlier run could not save its findings in " + file + ".");
             }
             state = state.with(note.newest().after(state.lastWrites()), state.past());
         }
@@ -219,14 +225,38 @@ public final class StateFile implements Closeable {
     /** Replaces the file. */
     synchronized void save(List<Write> lastWrites, History history) throws IOException {
         State next = state.with(lastWrites, history);
-        write(file, next);
-        state = next;
+        boolean written = false;
+        try {
+            write(file, next);
+            state = next;
+            written = true;
+        } finally {
+            if (unsaved == written) {
+                unsaved = !written;
+                writeNote();
+            }
+        }
     }
 
     /** Waits for no disk. The write outlives a power failure after {@link #syncNewest}. */
     void remember(Write newest) throws IOException {
-        State saved = state;
-        lock.write(new Note(saved.znode(), saved.past().span().durationMillis(), newest));
+        newestWrite = Optional.of(newest);
+        writeNote();
+    }
+
+    private void writeNote() throws IOException {
+        synchronized (lock) {
+            State saved = state;
+            Optional<Write> newest = newestWrite.or(() -> saved.lastWrites().stream().findFirst());
+            if (newest.isPresent()) {
+                lock.write(
+                        new Note(
+                                saved.znode(),
+                                saved.past().span().durationMillis(),
+                                newest.get(),
+                                unsaved));
+            }
+        }
     }
 
     void syncNewest() throws IOException {

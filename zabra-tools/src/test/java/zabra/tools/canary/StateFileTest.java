@@ -170,4 +170,41 @@ final class StateFileTest {
                 .hasMessageContaining("is not the state file of a canary");
         assertThat(file).hasContent(text);
     }
+
+    @Test
+    void aFailedSaveLeavesAGapUntilASaveSucceeds() throws Exception {
+        Path path = used().path();
+        for (boolean recovers : List.of(true, false)) {
+            try (StateFile file = open(SERVERS, false)) {
+                String saved = Files.readString(path);
+                Files.delete(path);
+                Path obstacle = Files.createDirectories(path.resolve("obstacle"));
+                assertThatThrownBy(() -> file.save(WRITES, lasting(20)))
+                        .isInstanceOf(IOException.class);
+                Files.delete(obstacle);
+                Files.delete(path);
+                Files.writeString(path, saved);
+                if (recovers) {
+                    file.save(WRITES, lasting(20));
+                }
+            }
+            try (StateFile file = open(SERVERS, false)) {
+                assertThat(gaps(file))
+                        .hasSize(recovers ? 0 : 1)
+                        .allMatch(gap -> gap.contains("could not save"));
+            }
+        }
+    }
+
+    @Test
+    void ofTwoFilesForTheSameServersTheBrokenOneGoesOn() throws Exception {
+        try (StateFile first = open(SERVERS, false);
+                StateFile second = open(SERVERS, false)) {
+            first.save(WRITES, History.empty(false));
+            second.save(WRITES, lasting(10));
+        }
+        try (StateFile next = open(SERVERS, false)) {
+            assertThat(next.state().past().found().proofs()).isNotEmpty();
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package zabra.server.administration.control;
 
 import java.util.List;
+import java.util.Set;
 import zabra.network.client.LocalSocket;
 import zabra.protocol.Id;
 import zabra.tree.acl.Acls;
@@ -31,6 +32,14 @@ public record Caller(Origin origin, List<Id> identities, long sessionId, String 
 
     public static Caller user(List<Id> identities, long sessionId, String host) {
         return new Caller(Origin.USER, identities, sessionId, "/" + host + ":0");
+    }
+
+    Caller without(Set<Id> lapsed) {
+        return new Caller(
+                origin,
+                identities.stream().filter(id -> !lapsed.contains(id)).toList(),
+                sessionId,
+                address);
     }
 
     String host() {

@@ -125,11 +125,14 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
     public void bindReload(Reloader reloader) {
         dispatcher.bind(
                 Operations.CHECK_RELOAD,
-                (_, caller) -> reloader.check(next -> keepsRight(caller, next)));
+                (_, caller) ->
+                        reloader.check((next, lapsed) -> keepsRight(caller.without(lapsed), next)));
         dispatcher.bind(
                 Operations.RELOAD,
                 (confirmation, caller) ->
-                        reloader.reload(confirmation, next -> keepsRight(caller, next)));
+                        reloader.reload(
+                                confirmation,
+                                (next, lapsed) -> keepsRight(caller.without(lapsed), next)));
         dispatcher.bind(Operations.PROVE_LINK, (sid, _) -> reloader.proveTo(sid));
     }
 

@@ -73,10 +73,10 @@ public final class FileWatch implements AutoCloseable {
 
     private List<String> reload() {
         try {
-            Reload result = reloader.reload("", _ -> true);
+            Reload result = reloader.reload("", (_, _) -> true);
             if (!result.succeeded() && !result.risks().isEmpty()) {
                 result.risks().forEach(LOG::warn);
-                result = reloader.reload(result.confirmation(), _ -> true);
+                result = reloader.reload(result.confirmation(), (_, _) -> true);
             }
             if (result.changes().stream()
                     .anyMatch(change -> change.state().equals(KeyChange.APPLIED))) {

@@ -4,16 +4,17 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import zabra.admin.operations.AdminException;
 import zabra.admin.reports.KeyChange;
 import zabra.admin.reports.Reload;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
+import zabra.protocol.Id;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.ServerConfig;
@@ -42,6 +43,14 @@ public final class Reloader {
     private final Function<ServerConfig, List<String>> heapWarnings;
     private final Semaphore turn = new Semaphore(1, true);
 
+    /** Whether the caller could still get the reply, and reload other members. */
+    public interface CallerRight {
+        /**
+         * @param lapsed the identities that can no longer log in
+         */
+        boolean lastsWith(ServerConfig next, Set<Id> lapsed);
+    }
+
     /**
      * @param proofs empty in a standalone server
      */
@@ -64,20 +73,15 @@ public final class Reloader {
         this.heapWarnings = heapWarnings;
     }
 
-    /**
-     * Says what {@link #reload} would do.
-     *
-     * @param keepsRight whether the caller's identities are an administrator's with the new keys
-     */
-    public Reload check(Predicate<ServerConfig> keepsRight) throws AdminException {
+    /** Says what {@link #reload} would do. */
+    public Reload check(CallerRight keepsRight) throws AdminException {
         return inTurn(Optional.empty(), keepsRight);
     }
 
     /**
      * @param confirmation that of {@link #check}, or the empty string
      */
-    public Reload reload(String confirmation, Predicate<ServerConfig> keepsRight)
-            throws AdminException {
+    public Reload reload(String confirmation, CallerRight keepsRight) throws AdminException {
         return inTurn(Optional.of(confirmation), keepsRight);
     }
 
@@ -89,7 +93,7 @@ public final class Reloader {
                 .proveTo(member);
     }
 
-    private Reload inTurn(Optional<String> confirmation, Predicate<ServerConfig> keepsRight)
+    private Reload inTurn(Optional<String> confirmation, CallerRight keepsRight)
             throws AdminException {
         try {
             if (!turn.tryAcquire(TURN_SECONDS, TimeUnit.SECONDS)) {
@@ -114,12 +118,12 @@ public final class Reloader {
         }
     }
 
-    private Reload run(Optional<String> confirmation, Predicate<ServerConfig> keepsRight)
+    private Reload run(Optional<String> confirmation, CallerRight keepsRight)
             throws IOException, ConfigException, InterruptedException {
         StartInputs before = present.inputs();
         ReloadPlan plan = ReloadPlan.read(before, forecast.nextStart());
         ServerConfig next = plan.next().config();
-        if (!keepsRight.test(next)) {
+        if (!keepsRight.lastsWith(next, plan.users().removed())) {
             return refusal(
                     List.of(
                             "With these files, your login would be no administrator's. Run the"

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import zabra.admin.reports.KeyChange;
 import zabra.network.sasl.SaslServers;
 import zabra.network.sasl.UserChanges;
+import zabra.protocol.Id;
 import zabra.server.serving.start.StartInputs;
 
 /** What a reload changes about the users in the JAAS file and in its {@code usersDirectory}. */
@@ -49,6 +50,13 @@ record UserReport(StartInputs before, StartInputs after) {
     private static String names(Set<String> users) {
         return users.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
                 + (users.size() > NAMES_MAX ? ", and " + (users.size() - NAMES_MAX) + " more" : "");
+    }
+
+    /** The identities that can no longer log in. */
+    Set<Id> removed() {
+        return ofClients().removed().stream()
+                .map(user -> before.logins().clients().orElseThrow().identities(user).getFirst())
+                .collect(Collectors.toSet());
     }
 
     /** A sentence for each new user whom the configuration has named before the user existed. */

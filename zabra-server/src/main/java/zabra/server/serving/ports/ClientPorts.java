@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import zabra.network.client.ClientListener;
 import zabra.network.client.ClientPortOptions;
+import zabra.network.threads.Work;
 import zabra.network.tls.Caller;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.Handshakes;
@@ -33,7 +34,7 @@ public final class ClientPorts {
         this.plain = plain;
         this.tls = tls;
         this.certificates = certificates;
-        this.handshakes = new Handshakes(tls.handshakesMax());
+        this.handshakes = new Handshakes(tls.handshakesMax(), Work.TLS);
     }
 
     /**

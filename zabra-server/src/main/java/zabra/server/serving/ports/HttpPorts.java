@@ -21,6 +21,7 @@ import zabra.network.http.HttpLimits;
 import zabra.network.http.HttpPage;
 import zabra.network.http.HttpPortOptions;
 import zabra.network.http.HttpServer;
+import zabra.network.threads.Work;
 import zabra.network.tls.Caller;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.Handshakes;
@@ -115,7 +116,10 @@ public final class HttpPorts implements AutoCloseable {
 
     private TlsPort tlsPort(TlsOptions options, Predicate<InetAddress> plainToo) {
         return new TlsPort(
-                certificates.of(options), new Handshakes(HANDSHAKES_MAX), plainToo, Caller.READER);
+                certificates.of(options),
+                new Handshakes(HANDSHAKES_MAX, Work.PAGE_TLS),
+                plainToo,
+                Caller.READER);
     }
 
     /** Empty for plain text. */
