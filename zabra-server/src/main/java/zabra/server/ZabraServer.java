@@ -178,11 +178,7 @@ public final class ZabraServer implements AutoCloseable {
             parts.push(member::stop);
         }
 
-        heap =
-                new HeapMonitor(
-                        environment.heapPolicy(),
-                        peer.replica()::setHeapFull,
-                        peer.budget()::storedBytes);
+        heap = newHeapMonitor();
         status = new LiveServerStatus(settings, peer, clock, events, disks.stats(), heap);
         FourLetterWords words = new FourLetterWords(status, settings);
         SaslServers sasl = inputs.logins().clients().orElse(null);
@@ -196,17 +192,7 @@ public final class ZabraServer implements AutoCloseable {
         capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
         connected = newConnectedClients();
         forecast = newForecast(certificates);
-        facts =
-                new OwnFacts(
-                        settings,
-                        status,
-                        peer,
-                        events,
-                        disks,
-                        forecast,
-                        certificates,
-                        listener,
-                        clock);
+        facts = newFacts();
         probes = newProbes();
         findings = new OpenFindings(facts::withoutNewEvidence, probes::judgeAllAnswers);
         status.connect(loops, listener, ports, capacity, facts::hiddenFaults, findings::get);
@@ -415,6 +401,24 @@ public final class ZabraServer implements AutoCloseable {
                 peer, status, disks, next, config.sessions().tickMillis(), environment.clock());
     }
 
+    private HeapMonitor newHeapMonitor() {
+        return new HeapMonitor(
+                environment.heapPolicy(), peer.replica()::setHeapFull, peer.budget()::storedBytes);
+    }
+
+    private OwnFacts newFacts() {
+        return new OwnFacts(
+                settings,
+                status,
+                peer,
+                events,
+                disks,
+                forecast,
+                certificates,
+                listener,
+                environment.clock());
+    }
+
     private MemberProbes newProbes() {
         return new MemberProbes(
                 settings,
@@ -511,16 +515,7 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(heap);
         rebalancer.ifPresent(ClientRebalancer::start);
         rebalancer.ifPresent(parts::push);
-        Optional<VoterScaling> scaling =
-                config.ensemble()
-                        .flatMap(own ->
-                                ScalingAdapter.scaling(
-                                        own,
-                                        peer,
-                                        status,
-                                        events.membership(),
-                                        member.ensemble().port(),
-                                        probes::judge));
+        Optional<VoterScaling> scaling = config.ensemble().flatMap(this::newScaling);
         scaling.ifPresent(VoterScaling::start);
         scaling.ifPresent(parts::push);
         pages.running(loops, peer.replica(), disks.journal(), status);
@@ -536,6 +531,11 @@ public final class ZabraServer implements AutoCloseable {
         pages.startAdmin(admin);
         parts.push(() -> stop.awaitOtherVoters(scaling, pages, probes));
         parts.push(events.audit()::stopping);
+    }
+
+    private Optional<VoterScaling> newScaling(EnsembleConfig own) {
+        return ScalingAdapter.scaling(
+                own, peer, status, events.membership(), member.ensemble().port(), probes::judge);
     }
 
     private void startReports() {

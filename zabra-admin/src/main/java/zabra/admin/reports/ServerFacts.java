@@ -92,9 +92,8 @@ public record ServerFacts(
             int[] busiest = new int[1 << GROUP_BITS];
             int open = 0;
             for (Map.Entry<InetAddress, Integer> each : byAddress.entrySet()) {
-                int group =
-                        Arrays.hashCode(each.getKey().getAddress()) * 0x9E3779B9
-                                >>> (Integer.SIZE - GROUP_BITS);
+                int hash = Arrays.hashCode(each.getKey().getAddress()) * 0x9E3779B9;
+                int group = hash >>> (Integer.SIZE - GROUP_BITS);
                 busiest[group] = Math.max(busiest[group], each.getValue());
                 open += each.getValue();
             }

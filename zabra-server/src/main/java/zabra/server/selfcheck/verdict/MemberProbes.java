@@ -138,7 +138,7 @@ public final class MemberProbes {
         Membership all = quorum.membership();
         Member leader = all.members().get(quorum.leaderId());
         if (leader != null) {
-            Survey.within(HEAD_START_MILLIS, null, recent(leader, all)::await);
+            Survey.within(HEAD_START_MILLIS, Optional.empty(), recent(leader, all)::await);
         }
         List<Probe> asked =
                 all.members().values().stream().map(member -> recent(member, all)).toList();
