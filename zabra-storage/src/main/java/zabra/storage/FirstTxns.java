@@ -41,7 +41,14 @@ final class FirstTxns {
             case Txn.CreateContainer create -> child(create.path(), create.parentCversion());
             case Txn.CreateTtl create -> child(create.path(), create.parentCversion());
             case Txn.Multi multi when !multi.isFailed() -> each(multi.parts());
-            default -> {
+            case Txn.Delete _,
+                    Txn.SetData _,
+                    Txn.SetAcl _,
+                    Txn.Check _,
+                    Txn.CreateSession _,
+                    Txn.CloseSession _,
+                    Txn.Failed _,
+                    Txn.Multi _ -> {
                 // It does not count children.
             }
         }

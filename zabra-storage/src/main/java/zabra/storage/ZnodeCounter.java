@@ -33,7 +33,14 @@ final class ZnodeCounter implements Backup.Listener {
             case Txn.CloseSession close when close.paths() != null -> -close.paths().size();
             case Txn.Multi multi when !multi.isFailed() ->
                     multi.parts().stream().mapToLong(ZnodeCounter::added).sum();
-            default -> 0;
+            case Txn.SetData _,
+                    Txn.SetAcl _,
+                    Txn.Check _,
+                    Txn.CreateSession _,
+                    Txn.CloseSession _,
+                    Txn.Failed _,
+                    Txn.Multi _ ->
+                    0;
         };
     }
 }

@@ -52,11 +52,6 @@ public record ClientKey(Optional<Network> network, List<String> logins) {
                         .toList());
     }
 
-    /** Whether a rule can name this login as it stands. Any password gives a digest name. */
-    public static boolean isProven(String login) {
-        return PROVEN.contains(login.split(":", 2)[0]);
-    }
-
     /** The key that also stands for neighbouring addresses, and perhaps for other logins. */
     ClientKey widen(int v4Bits, int v6Bits, boolean anyLogin) {
         return new ClientKey(

@@ -79,7 +79,15 @@ final class Auditor {
             case Txn.Create create -> asked.at(create.path());
             case Txn.CreateTtl create -> asked.at(create.path());
             case Txn.Delete delete -> asked.at(delete.path());
-            default -> asked;
+            case Txn.CreateContainer _,
+                    Txn.SetData _,
+                    Txn.SetAcl _,
+                    Txn.Check _,
+                    Txn.CreateSession _,
+                    Txn.CloseSession _,
+                    Txn.Failed _,
+                    Txn.Multi _ ->
+                    asked;
         };
     }
 

@@ -151,7 +151,7 @@ final class SlowRequests {
             case Txn.SetAcl t -> t.path();
             case Txn.Check t -> t.path();
             case Txn.Multi t when !t.parts().isEmpty() -> path(t.parts().getFirst());
-            default -> "";
+            case Txn.CreateSession _, Txn.CloseSession _, Txn.Failed _, Txn.Multi _ -> "";
         };
     }
 }

@@ -98,7 +98,13 @@ public final class RuleSearch extends EmptyVisitor {
                                 write.data() == null ? null : write.data().toByteArray(),
                                 timeMillis);
             }
-            default -> rules = TreeRules.NONE;
+            case Txn.Delete _,
+                    Txn.SetAcl _,
+                    Txn.Check _,
+                    Txn.CreateSession _,
+                    Txn.CloseSession _,
+                    Txn.Failed _ ->
+                    rules = TreeRules.NONE;
         }
     }
 }

@@ -80,7 +80,14 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
                             t.data() == null ? " (null)" : " (" + t.data().length() + " bytes)";
                     case Txn.Delete _ when txn.txn() instanceof Txn.CloseSession ->
                             " (its session ended)";
-                    default -> "";
+                    case Txn.Delete _,
+                            Txn.SetAcl _,
+                            Txn.Check _,
+                            Txn.CreateSession _,
+                            Txn.CloseSession _,
+                            Txn.Failed _,
+                            Txn.Multi _ ->
+                            "";
                 };
         return Printable.line(
                 Dates.ISO.text(txn.timeMillis())

@@ -134,7 +134,11 @@ public final class SortedChanges implements Closeable {
             case Txn.Delete t -> add(txn, t.path(), Kind.DELETE, null, null, 0);
             case Txn.SetData t -> add(txn, t.path(), Kind.SET, t.data(), null, 0);
             case Txn.SetAcl t -> add(txn, t.path(), Kind.ACL, null, t.acl(), t.version());
-            default -> {}
+            case Txn.Check _,
+                    Txn.CreateSession _,
+                    Txn.CloseSession _,
+                    Txn.Failed _,
+                    Txn.Multi _ -> {}
         }
     }
 
@@ -175,7 +179,16 @@ public final class SortedChanges implements Closeable {
                 switch (txn) {
                     case Txn.Create t -> t.parentCversion();
                     case Txn.CreateTtl t -> t.parentCversion();
-                    default -> 0;
+                    case Txn.CreateContainer _,
+                            Txn.Delete _,
+                            Txn.SetData _,
+                            Txn.SetAcl _,
+                            Txn.Check _,
+                            Txn.CreateSession _,
+                            Txn.CloseSession _,
+                            Txn.Failed _,
+                            Txn.Multi _ ->
+                            0;
                 };
         return txn instanceof Txn.WithData create
                 && Habits.isSequential(create.path())

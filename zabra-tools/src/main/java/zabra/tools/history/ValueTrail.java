@@ -71,7 +71,14 @@ public final class ValueTrail {
                     case Txn.CreateContainer t -> t.acl();
                     case Txn.CreateTtl t -> t.acl();
                     case Txn.SetAcl t -> t.acl();
-                    default -> acl;
+                    case Txn.Delete _,
+                            Txn.SetData _,
+                            Txn.Check _,
+                            Txn.CreateSession _,
+                            Txn.CloseSession _,
+                            Txn.Failed _,
+                            Txn.Multi _ ->
+                            acl;
                 };
     }
 
