@@ -108,18 +108,24 @@ class BenchTest {
 
     @Test
     void theOpenLoopSendsWhatIsDueAndNoMore() throws Exception {
+        int rate = 20;
+        int burst = 4;
+        long begin = System.nanoTime();
         BenchResult result =
                 against(
                         server(null),
                         port ->
                                 run(
                                         options(port, Workload.READ)
-                                                .rate(2_000)
-                                                .burst(4)
-                                                .operations(300)
+                                                .rate(rate)
+                                                .burst(burst)
+                                                .duration(Duration.ofMillis(500))
                                                 .build()));
+        // A slow machine only raises this bound. A closed loop would send thousands.
+        long due = 2 * burst + rate * (System.nanoTime() - begin) / 1_000_000_000;
+
         assertThat(result.errorCount()).isZero();
-        assertThat(result.all().operations()).isLessThanOrEqualTo(300);
+        assertThat(result.all().operations()).isLessThanOrEqualTo(due);
     }
 
     @Test
