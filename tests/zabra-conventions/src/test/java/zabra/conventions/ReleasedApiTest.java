@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,18 +24,32 @@ final class ReleasedApiTest {
     /** Marks a member whose addition breaks implementations or switches. */
     private static final String CLOSED = "! ";
 
+    private static final Pattern TYPE = Pattern.compile("zabra(\\.[a-z]+)+\\.[A-Z][\\w$]*");
+
     @Test
     void theReleasedSignaturesAreUnchanged() throws Exception {
-        String[] types =
-                Files.readString(Path.of(getClass().getResource("released-api.txt").toURI()))
-                        .strip()
-                        .split("\n\n", -1);
-        for (String type : types) {
+        for (String type : pinned()) {
             List<String> released = type.lines().toList();
             assertThat(breaks(released, describe(Class.forName(released.getFirst()))))
                     .as(released.getFirst())
                     .isEmpty();
         }
+    }
+
+    private List<String> pinned() throws Exception {
+        return List.of(
+                Files.readString(Path.of(getClass().getResource("released-api.txt").toURI()))
+                        .strip()
+                        .split("\n\n", -1));
+    }
+
+    @Test
+    void everyTypeInAReleasedSignatureIsPinned() throws Exception {
+        Set<String> named = new TreeSet<>();
+        pinned().forEach(type ->
+                TYPE.matcher(type).results().forEach(name -> named.add(name.group())));
+        pinned().forEach(type -> named.remove(type.lines().findFirst().orElseThrow()));
+        assertThat(named).isEmpty();
     }
 
     @Test
