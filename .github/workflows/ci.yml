@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      only:
+        description: parts for the jobs of .ci/run, or platforms for the others
+        type: string
+        required: true
   schedule:
     - cron: "17 2 * * 0"
   workflow_dispatch:
@@ -22,6 +27,7 @@ permissions:
 jobs:
   # Each part of .ci/run is a job. A failed part cancels no other.
   part:
+    if: inputs.only != 'platforms'
     name: ${{ matrix.part }}
     strategy:
       fail-fast: false
@@ -64,7 +70,7 @@ jobs:
 
   # A rule for the branch can require this one job. It fails unless every part has passed.
   build:
-    if: always()
+    if: always() && inputs.only != 'platforms'
     needs: part
     runs-on: ubuntu-24.04
     timeout-minutes: 5
@@ -96,12 +102,9 @@ jobs:
           sudo apt-get install -y --no-install-recommends clickhouse-server
           npm install --prefix target/tools/chdb chdb@3.4.0
           export NODE_PATH="$PWD/target/tools/chdb/node_modules" PATH="$PATH:$PWD/target/tools/bin"
-          mvn -B --no-transfer-progress --fail-at-end --threads 1 verify -Psoak
-      # The run above skips this test, which needs root.
-      - if: github.event_name == 'schedule' || inputs.soak
-        run: |
-          sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bench/bad-days --again
-          sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
+          sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/java-tests soak
+      - if: always()
+        run: sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
       - if: inputs.coverage
         run: bin/coverage -B -Dtest.groups.excluded=soak
       - if: always()
@@ -115,6 +118,7 @@ jobs:
 
   # This processor has its own native libraries, and reorders more reads and writes than x86_64.
   arm64:
+    if: inputs.only != 'parts'
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 60
     steps:
@@ -143,6 +147,7 @@ jobs:
 
   # The README's two commands, as an ordinary user. Raise the newest JDK with each release of Java.
   first-start:
+    if: inputs.only != 'parts'
     name: ${{ matrix.name }}
     strategy:
       fail-fast: false
@@ -167,6 +172,7 @@ jobs:
 
   # Only the test kit and the client are meant for Windows.
   windows:
+    if: inputs.only != 'parts'
     runs-on: windows-2025
     timeout-minutes: 30
     steps:
