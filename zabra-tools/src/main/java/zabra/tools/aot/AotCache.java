@@ -28,7 +28,7 @@ public final class AotCache {
     private static final String PREFIX = "zabra-aot-";
     private static final long SCRATCH_BYTES = 1L << 30;
 
-    /** Only classes: no profiles and no machine code. Decision 0034 has the reasons. */
+    /** Only classes: no profiles and no machine code. Decision 0205 has the reasons. */
     private static final List<String> TRAINING =
             List.of(
                     "-XX:AOTCacheOutput=" + CACHE,
