@@ -24,9 +24,8 @@ final class ManualTest {
     private static final String RELEASED =
             """
             benchmarks clickhouse client configuration console divergence embedding failover
-            feature-benchmarks formats glossary images install kubernetes limits load members
-            migration monitoring operations profiles recovery scenarios security semantics shell
-            testing upgrading zab decisions/README
+            formats images install kubernetes limits load members migration monitoring operations
+            recovery security semantics shell testing upgrading zab decisions/README
             """;
 
     private final Repository repository = Repository.ofWorkingDirectory();
