@@ -15,7 +15,7 @@ import zabra.storage.RestoreMark.Mode;
 
 /**
  * All rules about epochs and histories in a recovery, as one function without side effects.
- * ARCHITECTURE.md has them as a table.
+ * docs/internals/recovery-rules.md has them as a table.
  */
 public final class Rules {
     private static final long EPOCH_STEP = 1000;
