@@ -324,7 +324,7 @@ final class EnvironmentFilesTest {
                 .startsWith("{\"free\":false")
                 .contains("environment-unusable", reason, "config-good");
         assertThat(outcome.code()).isOne();
-        Outcome configuration = run(CHECK);
+        Outcome configuration = runWithRealJava(CHECK);
         assertThat(configuration.said()).contains(reason);
         assertThat(configuration.code()).isEqualTo(configurationCode);
     }

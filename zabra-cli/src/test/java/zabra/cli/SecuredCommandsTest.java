@@ -134,7 +134,8 @@ Wrong { DigestLoginModule required username="alice" password="wrong"; };
         assertThat(succeed("ask srvr -s SERVER")).contains("Mode: leader");
         assertThat(succeed("shell -s SERVER whoami")).contains("sasl: alice");
         assertThat(succeed("ensemble -s SERVER")).contains("leads");
-        assertThat(succeed("check --json SERVER")).contains("myid 1");
+        assertThat(succeed("check --json --accept=server-details-unknown SERVER"))
+                .contains("myid 1");
         assertThat(succeed(BENCH)).contains(" 0 errors");
         assertThat(succeed(CROWD)).contains("\"errors\": 0.000");
         assertThat(succeed(CROWD.replace("fanout", "storm"))).contains("\"expired\": 0.000");

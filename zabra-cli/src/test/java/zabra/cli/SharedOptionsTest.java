@@ -211,8 +211,11 @@ final class SharedOptionsTest {
 
     @Test
     void checkWarnsThatItCouldNotLogIn() {
-        assertThat(run(0, "check --json -s SERVER").out()).contains("server-login");
-        assertThat(run(0, "check --json" + AS_BOB).out()).doesNotContain("server-login");
+        assertThat(run(1, "check --json -s SERVER").out())
+                .contains("server-login", "server-details-unknown");
+        assertThat(run(1, "check --json" + AS_BOB).out())
+                .contains("load.administrators")
+                .doesNotContain("server-login");
     }
 
     @Test
@@ -263,7 +266,9 @@ final class SharedOptionsTest {
                                 address,
                                 nobody.with(List.of(new Credential("digest", "bob:secret")))))
                 .isTrue();
-        assertThat(json(0, "check" + AS_BOB)).asInstanceOf(MAP).containsKey("findings");
+        assertThat(json(0, "check --accept=server-details-unknown" + AS_BOB))
+                .asInstanceOf(MAP)
+                .containsKey("findings");
     }
 
     @Test
