@@ -27,6 +27,7 @@ import zabra.client.SessionState;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.server.ServerEnvironment;
+import zabra.tools.connect.Credential;
 
 @Tag("slow")
 final class ReloadCommandTest {
@@ -133,6 +134,21 @@ final class ReloadCommandTest {
         Files.writeString(home.resolve("jaas.conf"), "");
         assertExit(1, site.reload("", "--yes"), "no users any more");
         site.logIn("bob", "new").close();
+    }
+
+    @Test
+    void aLoginAfterAReloadEndsTheWarningAboutItsClient() throws Exception {
+        start(1, "enforce.auth.enabled=true enforce.auth.schemes=digest");
+        try (ZabraClient slow = ZabraClient.to(site.servers.address(1)).connect()) {
+            assertThat(ReloadSite.eventually(() -> slow.state() == SessionState.CONNECTED))
+                    .isTrue();
+            assertExit(0, site.reload("maxClientCnxns=99", "--yes"), "maxClientCnxns");
+            awaitText("(?s).*capacity-client-refused.*", this::status);
+
+            new Credential("digest", "bob:secret").addTo(slow);
+
+            assertThat(ReloadSite.eventually(() -> !status().contains("capacity-client"))).isTrue();
+        }
     }
 
     @Test

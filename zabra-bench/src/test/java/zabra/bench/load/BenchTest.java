@@ -122,7 +122,7 @@ class BenchTest {
                                                 .duration(Duration.ofMillis(500))
                                                 .build()));
         // A slow machine only raises this bound. A closed loop would send thousands.
-        long due = 2 * burst + rate * (System.nanoTime() - begin) / 1_000_000_000;
+        long due = 2L * burst + rate * (System.nanoTime() - begin) / 1_000_000_000;
 
         assertThat(result.errorCount()).isZero();
         assertThat(result.all().operations()).isLessThanOrEqualTo(due);

@@ -68,7 +68,12 @@ public final class ConnectedClients {
                         Printable.line(connection.remoteAddress()));
                 listener.onLane(connection, ClientConnection::closeAfterReport);
             } else {
-                forecast.setRefused(connection, refusal(connection, used.get(), now));
+                forecast.setRefused(
+                        connection,
+                        () ->
+                                ClientListener.credentials(connection)
+                                        .flatMap(latest ->
+                                                refusal(connection, latest, present.inputs())));
             }
         }
     }

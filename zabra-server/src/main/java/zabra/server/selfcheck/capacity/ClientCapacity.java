@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import zabra.network.client.ClientListener;
 import zabra.network.client.Credentials;
 import zabra.network.tls.Certificates;
@@ -36,7 +37,8 @@ public final class ClientCapacity implements ClientListener.Observer {
     private final Map<Place, Certified> byWarning =
             new ConcurrentSkipListMap<>(
                     Comparator.comparing(Place::warning).thenComparingLong(Place::number));
-    private final Map<ClientConnection, String> refused = new ConcurrentHashMap<>();
+    private final Map<ClientConnection, Supplier<Optional<String>>> refused =
+            new ConcurrentHashMap<>();
 
     ClientCapacity(ClientListener listener) {
         this.listener = listener;
@@ -50,7 +52,7 @@ public final class ClientCapacity implements ClientListener.Observer {
                     if (!CertificateCapacity.isShortLived(shown.certificate())) {
                         watch(connection, shown.firstToEnd());
                     }
-                    setRefused(connection, authorityProblem(shown));
+                    setRefused(connection, () -> authorityProblem(shown));
                 });
     }
 
@@ -72,10 +74,14 @@ public final class ClientCapacity implements ClientListener.Observer {
 
     /**
      * @param reason completes "The session 0x1a at /10.0.0.7:40112, "; empty if the client could
-     *     connect again
+     *     connect again. Each measurement asks again, because a login may have been under way
      */
-    public void setRefused(ClientConnection connection, Optional<String> reason) {
-        refused.compute(connection, (_, _) -> reason.orElse(null));
+    public void setRefused(ClientConnection connection, Supplier<Optional<String>> reason) {
+        if (reason.get().isEmpty()) {
+            refused.remove(connection);
+            return;
+        }
+        refused.put(connection, reason);
         // The connection may have closed since the caller has seen it.
         if (!listener.connections().contains(connection)) {
             refused.remove(connection);
@@ -117,15 +123,20 @@ public final class ClientCapacity implements ClientListener.Observer {
         }
         refused.entrySet().stream()
                 .filter(each -> each.getKey().sessionId() != 0)
+                .flatMap(each -> refusal(each.getKey(), each.getValue()).stream())
                 .limit(Usage.CLIENTS_LISTED_MAX)
-                .forEach(each ->
-                        all.add(
-                                new Usage(
-                                        CapacityKind.CLIENT_REFUSED,
-                                        session(each.getKey()) + ", " + each.getValue(),
-                                        1,
-                                        1)));
+                .forEach(all::add);
         return all;
+    }
+
+    private Optional<Usage> refusal(
+            ClientConnection connection, Supplier<Optional<String>> reason) {
+        Optional<String> now = reason.get();
+        if (now.isEmpty()) {
+            refused.remove(connection, reason);
+        }
+        return now.map(why ->
+                new Usage(CapacityKind.CLIENT_REFUSED, session(connection) + ", " + why, 1, 1));
     }
 
     private static String session(ClientConnection connection) {

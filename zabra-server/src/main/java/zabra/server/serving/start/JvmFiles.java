@@ -68,7 +68,7 @@ public final class JvmFiles {
                                         + System.getProperty("user.name")
                                         + " cannot write "
                                         + log.group(1)
-                                        + ".",
+                                        + ". Check that its directory exists.",
                                 true));
             }
         }
