@@ -50,7 +50,7 @@ final class EveryStartTest {
         run(
                 """
                 chmod 755 . && mkdir bin conf data lib
-                cp "$SOURCES"/bin/z* bin && cp "$LIB"/*.jar lib
+                cp -R "$SOURCES"/bin/z* "$SOURCES"/bin/launcher bin && cp "$LIB"/*.jar lib
                 printf '%s\\n' "dataDir=$PWD/data" clientPort=$PORT clientPortAddress=127.0.0.1 \\
                     admin.enableServer=false preAllocSize=64 keyOfAnotherProgram=1 >conf/zoo.cfg
                 auth=org.apache.zookeeper.server.auth
