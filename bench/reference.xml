@@ -25,7 +25,7 @@
         <dependency>
             <groupId>org.xerial.snappy</groupId>
             <artifactId>snappy-java</artifactId>
-            <version>1.1.10.12</version>
+            <version>1.1.10.13</version>
         </dependency>
         <dependency>
             <groupId>io.netty</groupId>
