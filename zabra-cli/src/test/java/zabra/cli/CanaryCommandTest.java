@@ -133,10 +133,10 @@ final class CanaryCommandTest {
         assertThat(run.code()).isEqualTo(3);
 
         Run again = once("--chart=" + home.resolve("run.svg"));
-        assertThat(again.out()).contains("BROKEN: no acknowledged write is lost", "--anew");
+        assertThat(again.out()).contains("BROKEN: no acknowledged write is lost", "--reset");
         assertThat(home.resolve("run.svg")).content().contains("have broken a guarantee");
         assertThat(again.code()).isEqualTo(3);
-        assertThat(once("--anew").code()).isZero();
+        assertThat(once("--reset").code()).isZero();
     }
 
     @Test

@@ -544,7 +544,7 @@ public final class Canary {
             seen.predecessors.judge(answers.getFirst(), answers.getLast()).ifPresent(seen::report);
         }
         if (checker.isWornOut()) {
-            fail(plan.znode() + " has had too many writes. Begin again with --anew");
+            fail(plan.znode() + " has had too many writes. Begin again with --reset");
         }
     }
 

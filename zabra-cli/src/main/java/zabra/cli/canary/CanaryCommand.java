@@ -92,8 +92,8 @@ public final class CanaryCommand extends Subcommand {
             description = "Where it keeps what all its runs have seen (zabra-canary.json).")
     private @Nullable Path state;
 
-    @Option(names = "--anew", description = "Begin a new check, and keep a copy of the old state.")
-    private boolean anew;
+    @Option(names = "--reset", description = "Begin a new check, and keep a copy of the old state.")
+    private boolean reset;
 
     @Option(
             names = "--rate",
@@ -182,8 +182,8 @@ public final class CanaryCommand extends Subcommand {
 
     private int watch(Connector connector, StateFile file, HttpPortOptions port)
             throws IOException, InterruptedException {
-        if (anew) {
-            file.beginAnew().ifPresent(old -> report.say("The old state is now in " + old + "."));
+        if (reset) {
+            file.reset().ifPresent(old -> report.say("The old state is now in " + old + "."));
         }
         boolean isNew = file.state().lastWrites().isEmpty();
         report.say(CanaryText.start(file));

@@ -247,7 +247,7 @@ public final class CanaryText {
             lines.add("The canary could not check " + gap.gap().text() + ". " + gap.message());
         }
         if (run.isBroken() || !run.found().gaps().isEmpty()) {
-            lines.add("The state file keeps this result. To begin a new check, add --anew.");
+            lines.add("The state file keeps this result. To begin a new check, add --reset.");
         }
         return lines.stream().map(Printable::line).toList();
     }

@@ -157,7 +157,7 @@ public final class StateFile implements Closeable {
      *
      * @return the file that keeps the old check, if there was one
      */
-    public Optional<Path> beginAnew() throws IOException {
+    public Optional<Path> reset() throws IOException {
         Optional<Path> kept = Optional.empty();
         if (state.isUsed()) {
             kept =

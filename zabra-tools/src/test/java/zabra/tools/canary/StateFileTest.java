@@ -136,7 +136,7 @@ final class StateFileTest {
     void aNewCheckKeepsTheOldOneInAnotherFile() throws Exception {
         StateFile first = used();
         try (StateFile file = open(SERVERS, false)) {
-            assertThat(StateFile.read(file.beginAnew().orElseThrow())).contains(first.state());
+            assertThat(StateFile.read(file.reset().orElseThrow())).contains(first.state());
         }
         try (StateFile file = open(SERVERS, false)) {
             assertThat(file.state().past()).isEqualTo(History.empty(false));
