@@ -208,6 +208,25 @@ final class LostQuorumScenariosTest {
         ensemble.network().mendAll();
     }
 
+    /** Both leaders count the same frozen follower, and their election connection is dead. */
+    @Test
+    void aReplacedLeaderAndItsSuccessorElectALeaderWhenTheThirdVoterFreezes() {
+        start(MemberOptions.DEFAULT);
+        ensemble.run(ScriptedEnsemble.FAILOVER_MILLIS);
+        for (Machine each : List.of(first, second)) {
+            ensemble.network().blockPort(each.name(), Ensembles.quorumPort(leader));
+            ensemble.network().blockPort(each.name(), leader.name() + ":3888");
+            ensemble.network().blockPort(leader.name(), each.name() + ":3888");
+        }
+        ensemble.await("the second follower leads", second::isLeading);
+        first.pause(FOR_EVER_MICROS);
+        ensemble.network().mendAll();
+        ensemble.run(WITHIN_MILLIS);
+
+        assertThat(List.of(leader, second)).allMatch(Machine::isServing);
+        assertThat(leader.currentEpoch()).isEqualTo(second.currentEpoch());
+    }
+
     @Test
     void aLeaderWhoseDiskHangsGivesWayToAVoterThatCannotReachIt() {
         start(MemberOptions.DEFAULT);

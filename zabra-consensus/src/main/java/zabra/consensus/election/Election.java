@@ -213,13 +213,14 @@ public final class Election {
      * The same at each ping of a leader. A connected voter is reminded less and less often:
      * ZooKeeper must also hear from the followers, and asks them only after up to a minute without
      * any notification.
+     *
+     * @param asQuery asks for an answer at each call, so that a dead connection is replaced
      */
-    public void remindAgain(long voter) {
+    public void remindAgain(long voter, boolean asQuery) {
         long count = reminders.merge(voter, 1L, Long::sum);
-        if (unreachable.contains(voter)
-                || Long.bitCount(count) == 1
-                || count % REMINDER_PINGS_MAX == 0) {
-            tell(voter);
+        boolean due = Long.bitCount(count) == 1 || count % REMINDER_PINGS_MAX == 0;
+        if (due || asQuery || unreachable.contains(voter)) {
+            tell(voter, asQuery);
         }
     }
 

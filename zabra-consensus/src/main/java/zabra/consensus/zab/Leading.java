@@ -543,8 +543,7 @@ final class Leading implements Phase, Leader {
         }
         boolean stuck =
                 (waiting.isAnyLooking() || synchronizer.waitsForCommit())
-                        && (broadcast.unansweredMillis() >= member.failover().timeoutMillis()
-                                || (!learners.canCommit() && !mayStillJoin()));
+                        && (isUnanswered() || (!learners.canCommit() && !mayStillJoin()));
         return (stuck || waiting.needNewLinks()) && waiting.areNeeded();
     }
 
@@ -588,15 +587,23 @@ final class Leading implements Phase, Leader {
         }
     }
 
-    /** One that was away while all others were replaced knows nobody whom it could ask. */
+    /**
+     * A voter that was away while all others were replaced knows nobody whom it could ask. And if
+     * no quorum answers this leader, an absent voter may not know that it is needed.
+     */
     private void remindAbsentVoters() {
-        if (stage == LeadingStage.ESTABLISHED && member.roster().changes()) {
+        boolean needed = member.failover().isOn() && isUnanswered();
+        if (stage == LeadingStage.ESTABLISHED && (needed || member.roster().changes())) {
             for (long voter : member.roster().current().voters()) {
                 if (voter != sid && learners.introducedAs(voter) == null) {
-                    member.voting().remind(voter);
+                    member.voting().election().remindAgain(voter, needed);
                 }
             }
         }
+    }
+
+    private boolean isUnanswered() {
+        return broadcast.unansweredMillis() >= member.failover().timeoutMillis();
     }
 
     private long nextPing() {

@@ -109,11 +109,6 @@ final class Voting {
         election.reachable(sid, reachable, member.now());
     }
 
-    /** Tells a voter that does not follow this leader about it. */
-    void remind(long voter) {
-        election.remindAgain(voter);
-    }
-
     /**
      * While this server looks for a leader, it learns from a vote who belongs to the ensemble, and
      * who will if a change is finished.

@@ -14,6 +14,7 @@ import zabra.protocol.quorum.PeerState;
  *
  * <ul>
  *   <li>A voter that looks for a leader joins only one that a quorum of other voters names.
+ *   <li>A voter of a later epoch that sends a query has no quorum, and counts as looking.
  *   <li>A follower whose link is dead leaves only if a quorum has lost the leader.
  *   <li>A voter with uncommitted transactions joins only after their commit.
  * </ul>
@@ -39,15 +40,16 @@ final class WaitingVoters {
         boolean sameRound = vote.electionEpoch() == own.round();
         boolean forThis = vote.leader() == own.leader();
         boolean late = forThis && sameRound && vote.peerEpoch() == own.peerEpoch();
+        boolean later = !looks && !forThis && vote.peerEpoch() > own.peerEpoch();
         boolean counts =
                 vote.zxid() != Election.NO_DATABASE && !member.voting().ignores(voter, vote);
-        if (looks && counts && !late) {
+        if ((looks || (later && vote.query())) && counts && !late) {
             looking.putIfAbsent(voter, member.pace().running());
         } else {
             looking.remove(voter);
         }
         elsewhere.remove(voter);
-        if (!forThis && (sameRound || (!looks && vote.peerEpoch() > own.peerEpoch()))) {
+        if (later || (!forThis && sameRound)) {
             elsewhere.add(voter);
         }
     }

@@ -484,16 +484,16 @@ class ElectionTest {
     void remindersLeaveAConnectedVoterTimeToAskTheOthers() {
         Server server = follower();
         for (int ping = 0; ping < 1000; ping++) {
-            server.election.remindAgain(3);
+            server.election.remindAgain(3, false);
         }
         assertThat(server.takeSent()).hasSize(10);
         server.election.reachable(3, false, server.now);
         for (int ping = 0; ping < 5; ping++) {
-            server.election.remindAgain(3);
+            server.election.remindAgain(3, false);
         }
         assertThat(server.takeSent()).hasSize(5);
         server.election.reachable(3, true, server.now);
-        server.election.remindAgain(3);
+        server.election.remindAgain(3, false);
         assertThat(server.takeSent()).hasSize(1);
     }
 }
