@@ -3,6 +3,7 @@ package zabra.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -208,10 +209,20 @@ final class LostQuorumScenariosTest {
         ensemble.network().mendAll();
     }
 
-    /** Both leaders count the same frozen follower, and their election connection is dead. */
+    /** Both leaders wait for the same follower, and their election connection is dead. */
     @Test
     void aReplacedLeaderAndItsSuccessorElectALeaderWhenTheThirdVoterFreezes() {
+        assertBothLeadersMeet(third -> third.pause(FOR_EVER_MICROS));
+    }
+
+    @Test
+    void aReplacedLeaderAndItsSuccessorElectALeaderWhenTheThirdVotersDiskHangs() {
+        assertBothLeadersMeet(third -> third.hangDisk(FOR_EVER_MICROS));
+    }
+
+    private void assertBothLeadersMeet(Consumer<Machine> harm) {
         start(MemberOptions.DEFAULT);
+        ScriptedClient client = ensemble.connect(second);
         ensemble.run(ScriptedEnsemble.FAILOVER_MILLIS);
         for (Machine each : List.of(first, second)) {
             ensemble.network().blockPort(each.name(), Ensembles.quorumPort(leader));
@@ -219,12 +230,10 @@ final class LostQuorumScenariosTest {
             ensemble.network().blockPort(leader.name(), each.name() + ":3888");
         }
         ensemble.await("the second follower leads", second::isLeading);
-        first.pause(FOR_EVER_MICROS);
+        harm.accept(first);
         ensemble.network().mendAll();
-        ensemble.run(WITHIN_MILLIS);
 
-        assertThat(List.of(leader, second)).allMatch(Machine::isServing);
-        assertThat(leader.currentEpoch()).isEqualTo(second.currentEpoch());
+        assertWritesBeforeSyncLimit(client);
     }
 
     @Test

@@ -214,7 +214,8 @@ public final class Election {
      * ZooKeeper must also hear from the followers, and asks them only after up to a minute without
      * any notification.
      *
-     * @param asQuery asks for an answer at each call, so that a dead connection is replaced
+     * @param asQuery sends a query at each call. The port replaces a connection that gives no
+     *     answer
      */
     public void remindAgain(long voter, boolean asQuery) {
         long count = reminders.merge(voter, 1L, Long::sum);

@@ -146,7 +146,7 @@ final class LeaderWatch {
                 && vote.query()
                 && vote.state() == PeerState.LEADING
                 && vote.peerEpoch() == epoch) {
-            // The disk of the leader hangs. Another leader helps only if this disk works.
+            // The leader cannot commit. Another leader helps only if this disk works.
             if (member.history().isDurable()) {
                 agreedSince = isStuck() ? agreedSince : pace.running();
                 stuckUntil = member.now() + reportMillis();

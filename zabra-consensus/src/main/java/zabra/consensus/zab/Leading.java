@@ -588,11 +588,11 @@ final class Leading implements Phase, Leader {
     }
 
     /**
-     * A voter that was away while all others were replaced knows nobody whom it could ask. And if
-     * no quorum answers this leader, an absent voter may not know that it is needed.
+     * Tells the voters without a link who leads, because they may know none of the present members.
+     * If this leader cannot commit, it also queries them, because it may need their votes.
      */
     private void remindAbsentVoters() {
-        boolean needed = member.failover().isOn() && isUnanswered();
+        boolean needed = member.failover().isOn() && (isUnanswered() || !learners.canCommit());
         if (stage == LeadingStage.ESTABLISHED && (needed || member.roster().changes())) {
             for (long voter : member.roster().current().voters()) {
                 if (voter != sid && learners.introducedAs(voter) == null) {

@@ -14,7 +14,7 @@ import zabra.protocol.quorum.PeerState;
  *
  * <ul>
  *   <li>A voter that looks for a leader joins only one that a quorum of other voters names.
- *   <li>A voter of a later epoch that sends a query has no quorum, and counts as looking.
+ *   <li>A voter of a later epoch cannot join. If it sends a query, it counts as one that looks.
  *   <li>A follower whose link is dead leaves only if a quorum has lost the leader.
  *   <li>A voter with uncommitted transactions joins only after their commit.
  * </ul>
