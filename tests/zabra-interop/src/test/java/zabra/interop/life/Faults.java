@@ -1,10 +1,14 @@
 package zabra.interop.life;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import zabra.interop.baddays.Time;
 import zabra.interop.ensemble.NamespaceNetwork;
 import zabra.interop.ensemble.Namespaces;
+import zabra.protocol.Zxid;
 
 /** Unplanned events. While a fault lasts, the status must still know which server may stop. */
 final class Faults {
@@ -12,6 +16,14 @@ final class Faults {
     static final String LONG_CUT = "cut the clients off for longer than their timeout";
 
     private static final Duration BRIEFLY = Duration.ofSeconds(5);
+
+    /** Longer than the failover timeout, and shorter than syncLimit. */
+    private static final Duration HICCUP = Duration.ofMillis(1_500);
+
+    private static final Duration BETWEEN_HICCUPS = Duration.ofSeconds(5);
+    private static final int HICCUPS = 8;
+    private static final int ELECTIONS_MAX = 3;
+    private static final Pattern ZXID = Pattern.compile("Zxid: 0x(\\p{XDigit}+)");
 
     private final SecuredEnsemble machines;
     private final InstalledEnsemble ensemble;
@@ -38,6 +50,8 @@ final class Faults {
                         "cut a link of the leader",
                         () -> cut(() -> network.cut(ensemble.leader(), follower()))),
                 new Step("cut the link between the followers", this::cutFollowers),
+                new Step("freeze the leader again and again", () -> repeat(this::freezeBriefly)),
+                new Step("cut the leader off again and again", () -> repeat(this::cutBriefly)),
                 new Step("lose the leader's disks", this::loseDisks),
                 new Step("cut the clients off", () -> cutClients(BRIEFLY)),
                 new Step(LONG_CUT, () -> cutClients(LatchLoad.SESSION_TIMEOUT.multipliedBy(2))));
@@ -56,14 +70,52 @@ final class Faults {
     }
 
     private void freeze(int id) throws Exception {
+        freeze(id, this::waitAndTestTheStatus);
+    }
+
+    private void freeze(int id, Step.Action meanwhile) throws Exception {
         String pid = Long.toString(ensemble.server(id).process().pid());
         Namespaces.run(List.of("kill", "-STOP", pid));
         try {
-            Time.pass(BRIEFLY);
-            audit.killAServerThatMayStop();
+            meanwhile.run();
         } finally {
             Namespaces.run(List.of("kill", "-CONT", pid));
         }
+    }
+
+    private void waitAndTestTheStatus() throws Exception {
+        Time.pass(BRIEFLY);
+        audit.killAServerThatMayStop();
+    }
+
+    /** The servers must learn to sit out a brief fault that recurs. */
+    private void repeat(Step.Action hiccup) throws Exception {
+        long before = epoch();
+        for (int i = 0; i < HICCUPS; i++) {
+            hiccup.run();
+            Time.pass(BETWEEN_HICCUPS);
+            ensemble.awaitServers();
+        }
+        long elections = epoch() - before;
+        System.out.printf("%d brief faults have caused %d elections.%n", HICCUPS, elections);
+        assertThat(elections).as("elections").isLessThanOrEqualTo(ELECTIONS_MAX);
+    }
+
+    private long epoch() throws Exception {
+        String answer = ensemble.site().srvr(ensemble.leader());
+        return Zxid.epoch(
+                Long.parseLong(
+                        ZXID.matcher(answer).results().findFirst().orElseThrow().group(1), 16));
+    }
+
+    private void freezeBriefly() throws Exception {
+        freeze(ensemble.leader(), () -> Time.pass(HICCUP));
+    }
+
+    private void cutBriefly() throws Exception {
+        network.cutOff(List.of(ensemble.leader()));
+        Time.pass(HICCUP);
+        network.heal();
     }
 
     private void cutFollowers() throws Exception {
@@ -74,8 +126,7 @@ final class Faults {
     private void cut(Step.Action cut) throws Exception {
         cut.run();
         try {
-            Time.pass(BRIEFLY);
-            audit.killAServerThatMayStop();
+            waitAndTestTheStatus();
         } finally {
             network.heal();
         }
