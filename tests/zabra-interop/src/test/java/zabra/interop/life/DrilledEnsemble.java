@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.fixtures.OwnPorts;
 import zabra.interop.baddays.Volume;
@@ -156,7 +155,7 @@ final class DrilledEnsemble {
         awaitWrites();
         kill(Site.CLIENTS);
         Set<String> written = acknowledged();
-        long last = zxid("Zxid: ", site.srvr(leader()));
+        long last = Site.zxid("Zxid: ", site.srvr(leader()));
         for (int id : MEMBERS) {
             assertHas(id, written);
             assertThat(type(id, "ls data/version-2 log/version-2"))
@@ -178,7 +177,7 @@ final class DrilledEnsemble {
                 "the store has the last write",
                 () -> {
                     plan.set(type(witness, "zabra restore zoo.cfg --plan --from ../store"));
-                    return zxid("the tree after transaction ", plan.get()) >= last;
+                    return Site.zxid("the tree after transaction ", plan.get()) >= last;
                 });
         killAll();
         for (int id : MEMBERS) {
@@ -187,16 +186,6 @@ final class DrilledEnsemble {
                     "rm -r data/version-2 log/version-2; " + plan.get().lines().toList().getLast());
         }
         startAll();
-    }
-
-    private static long zxid(String label, String text) {
-        return Long.decode(
-                Pattern.compile(label + "(0x\\w+)")
-                        .matcher(text)
-                        .results()
-                        .findFirst()
-                        .orElseThrow(() -> new AssertionError(text))
-                        .group(1));
     }
 
     private void assertHas(int id, Set<String> written) throws Exception {
@@ -228,7 +217,7 @@ final class DrilledEnsemble {
     }
 
     long epoch() throws IOException {
-        return zxid("Zxid: ", site.srvr(leader())) >>> 32;
+        return site.epoch(leader());
     }
 
     /** The lines of the metric {@code hidden_fault} that are 1. */

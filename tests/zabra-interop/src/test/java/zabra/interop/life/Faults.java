@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import zabra.interop.baddays.Time;
 import zabra.interop.ensemble.NamespaceNetwork;
 import zabra.interop.ensemble.Namespaces;
-import zabra.protocol.Zxid;
 
 /** Unplanned events. While a fault lasts, the status must still know which server may stop. */
 final class Faults {
@@ -23,7 +21,6 @@ final class Faults {
     private static final Duration BETWEEN_HICCUPS = Duration.ofSeconds(5);
     private static final int HICCUPS = 8;
     private static final int ELECTIONS_MAX = 3;
-    private static final Pattern ZXID = Pattern.compile("Zxid: 0x(\\p{XDigit}+)");
 
     private final SecuredEnsemble machines;
     private final InstalledEnsemble ensemble;
@@ -90,22 +87,15 @@ final class Faults {
 
     /** The servers must learn to sit out a brief fault that recurs. */
     private void repeat(Step.Action hiccup) throws Exception {
-        long before = epoch();
+        long before = ensemble.site().epoch(ensemble.leader());
         for (int i = 0; i < HICCUPS; i++) {
             hiccup.run();
             Time.pass(BETWEEN_HICCUPS);
             ensemble.awaitServers();
         }
-        long elections = epoch() - before;
+        long elections = ensemble.site().epoch(ensemble.leader()) - before;
         System.out.printf("%d brief faults have caused %d elections.%n", HICCUPS, elections);
         assertThat(elections).as("elections").isLessThanOrEqualTo(ELECTIONS_MAX);
-    }
-
-    private long epoch() throws Exception {
-        String answer = ensemble.site().srvr(ensemble.leader());
-        return Zxid.epoch(
-                Long.parseLong(
-                        ZXID.matcher(answer).results().findFirst().orElseThrow().group(1), 16));
     }
 
     private void freezeBriefly() throws Exception {

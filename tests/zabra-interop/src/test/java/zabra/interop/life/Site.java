@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
@@ -24,6 +25,7 @@ import zabra.interop.server.Authority;
 import zabra.interop.server.Digests;
 import zabra.interop.server.Kdc;
 import zabra.interop.server.ServerOptions;
+import zabra.protocol.Zxid;
 
 /**
  * The machines of one test with their files: five for servers and one for clients. Each has a host
@@ -259,6 +261,21 @@ final class Site implements AutoCloseable {
 
     String srvr(int id) throws IOException {
         return ask(id, "srvr");
+    }
+
+    long epoch(int id) throws IOException {
+        return Zxid.epoch(zxid("Zxid: ", srvr(id)));
+    }
+
+    /** The zxid that follows this label in a server's answer. */
+    static long zxid(String label, String text) {
+        return Long.decode(
+                Pattern.compile(label + "(0x\\w+)")
+                        .matcher(text)
+                        .results()
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(text))
+                        .group(1));
     }
 
     String ask(int id, String word) throws IOException {
