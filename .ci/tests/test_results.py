@@ -68,6 +68,12 @@ class ResultsTest(unittest.TestCase):
         self.assertTrue(passes(case("ChartTest"), source=f"class TreeTest {{\n{soak}}}"))
         self.assertFalse(passes(case("ChartTest"), source=f"class TreeTest {{\n{soak}    @Test\n    void a() {{}}\n}}"))
 
+    def test_the_soak_run_expects_each_class_with_a_soak_test(self) -> None:
+        for ran, has_passed in (("TreeTest", True), ("ChartTest", False)):
+            files = report(case(ran), "zabra-tree/target/surefire-reports/soak")
+            files |= {SOURCE: '@Tag("soak")\nclass TreeTest {}'}
+            self.assertEqual(run(files, arguments=("soak",)).has_passed, has_passed)
+
     def test_one_suite_expects_each_slow_class(self) -> None:
         for pom, expecting in (("", "slow"), ("computing.tests.skip", "simulation")):
             for suite in ("fast", "slow", "simulation"):

@@ -99,7 +99,7 @@ jobs:
       - run: .ci/install
       - if: github.event_name == 'schedule' || inputs.soak
         run: |
-          sudo apt-get install -y --no-install-recommends clickhouse-server
+          sudo apt-get install -y --no-install-recommends clickhouse-server iptables nftables
           npm install --prefix target/tools/chdb chdb@3.4.0
           export NODE_PATH="$PWD/target/tools/chdb/node_modules" PATH="$PATH:$PWD/target/tools/bin"
           sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/java-tests soak
@@ -135,6 +135,7 @@ jobs:
       - run: mvn -B --no-transfer-progress --fail-at-end verify
       - run: mvn -B --no-transfer-progress --fail-at-end verify -Pslow
       - run: mvn -B --no-transfer-progress verify -Psoak '-Dtest=LongRacesTest#holdsOnThisProcessor' -pl :zabra-threads -am
+      - run: sudo apt-get update && sudo apt-get install -y python3-cryptography python3-kazoo python3-pure-sasl
       - run: mvn -B --no-transfer-progress verify -Pinterop -pl :zabra-interop -am
       - run: .ci/tutorial
       - if: always()

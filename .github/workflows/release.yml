@@ -27,7 +27,8 @@ jobs:
     with:
       only: parts
 
-  # A release does not wait for macOS, Windows, arm64 and the newest JDK, because these jobs have never passed.
+  # A release does not wait for the tests on macOS, Windows, arm64 and the newest JDK, because these jobs have never passed.
+  # It does wait for the build on arm64, which makes that processor's packages and images.
   platforms:
     uses: ./.github/workflows/ci.yml
     with:

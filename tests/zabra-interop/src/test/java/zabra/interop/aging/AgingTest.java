@@ -1,6 +1,7 @@
 package zabra.interop.aging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,6 +100,7 @@ final class AgingTest {
         InProcess verify =
                 InProcess.run(List.of("verify", installation.store().toString(), "--max-age=2m"));
         assertThat(verify.code()).as(verify.output()).isZero();
+        assumeTrue(shifted, "all else has passed, but the clocks need \"unshare --time\"");
     }
 
     /** One session lives through all elections, with a watch that fires all the time. */

@@ -145,15 +145,15 @@ final class HiddenFaultsTest {
         boolean root = ensemble.hasFirewall();
         List<HiddenFault> kinds =
                 HiddenFault.ALL.stream()
-                        .filter(kind ->
-                                ONLY.matcher(kind.name()).find() && (root || !kind.needsRoot()))
+                        .filter(kind -> ONLY.matcher(kind.name()).find())
                         .filter(kind -> !PLAIN || !kind.needsProtection())
                         .toList();
         assumeTrue(!kinds.isEmpty(), "no chosen kind can run here");
+        assumeTrue(
+                root || kinds.stream().noneMatch(HiddenFault::needsRoot),
+                "firewalls and volumes need root and nft");
         if (root) {
             ensemble.mountLogVolumes();
-        } else {
-            System.out.println("Left out: firewalls and volumes, which need root and nft");
         }
         ensemble.begin();
         return kinds;
