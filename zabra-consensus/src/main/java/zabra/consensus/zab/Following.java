@@ -299,10 +299,13 @@ final class Following implements Phase {
 
     @Override
     public void time() {
+        ZabOptions.Timing timing = member.options().timing();
         if (member.isOver(silentAt())) {
             fail(" was silent for too long, in state " + LearningStage.SERVING);
         } else if (watch.isLinkDead()) {
             fail(" answers on the election connection, but its link carries nothing");
+        } else if (diskLag.isHanging() && member.isOver(heardAt + timing.stallMillis())) {
+            member.look(diskLag.describe() + ", so its clients must write at another server");
         } else {
             watch.check();
         }

@@ -83,11 +83,37 @@ final class SilentLeaderTest {
         assertThat(millisOnADelayedLink(1_000, slow -> slow.says(PING))).isEqualTo(WATCHED_MILLIS);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 10000", "false, 30000"})
+    void aFollowerThatCannotReadLeavesBeforeAHighSyncLimitOnlyIfItsDiskHangs(
+            boolean hangs, long millis) {
+        Recorder learner = patientLearner(1_000);
+        RecordedLink unread = learner.serve(new Heartbeats(HEARTBEAT));
+        unread.says(txn(2, 1), new Commit(z(2, 1)));
+        if (!hangs) {
+            learner.zab.durable(z(2, 1));
+        }
+        long start = learner.now();
+
+        while (learner.zab.role() == Role.FOLLOWING) {
+            learner.zab.onNotReading(unread);
+            learner.passStepwise(HEARTBEAT);
+        }
+
+        assertThat(learner.now() - start).isEqualTo(millis);
+        assertThat(learner.told())
+                .as("a reason to keep the clients")
+                .doesNotContain("disk too slow");
+    }
+
+    private static Recorder patientLearner(int tickMillis) {
+        ZabOptions.Timing patient = new ZabOptions.Timing(tickMillis, 30, 30, 200, TIMEOUT);
+        return new Recorder(1, new ZabState(z(1, 2), z(1, 2), 1, 1), Recorder.withTiming(patient));
+    }
+
     /** How long a learner follows while its leases come on the election connection. */
     private static long millisOnADelayedLink(int tickMillis, Consumer<RecordedLink> eachHeartbeat) {
-        ZabOptions.Timing patient = new ZabOptions.Timing(tickMillis, 30, 30, 200, TIMEOUT);
-        Recorder learner =
-                new Recorder(1, new ZabState(z(1, 2), z(1, 2), 1, 1), Recorder.withTiming(patient));
+        Recorder learner = patientLearner(tickMillis);
         RecordedLink delayed = learner.serve(new Heartbeats(HEARTBEAT));
         long start = learner.now();
         for (long round = 1;
