@@ -1,5 +1,9 @@
 package zabra.simulator.check;
 
+import java.util.Map;
+import java.util.TreeMap;
+import zabra.protocol.txn.LoggedTxn;
+
 /**
  * While the only faults are pauses that ZooKeeper sits out, no server closes a connection, and no
  * client gives one up.
@@ -16,6 +20,9 @@ public final class PausesDisconnectNobody implements Check {
     private final RuleCounts counts;
     private final long pauseMillisMax;
 
+    /** How often each session has moved since its client last sent a ConnectRequest. */
+    private final Map<Long, Integer> moves = new TreeMap<>();
+
     public PausesDisconnectNobody(long pauseMillisMax, RuleCounts counts) {
         this("a pause that ZooKeeper sits out disconnects nobody", pauseMillisMax, counts);
     }
@@ -27,6 +34,28 @@ public final class PausesDisconnectNobody implements Check {
         this.pauseMillisMax = pauseMillisMax;
     }
 
+    @Override
+    public void connecting(Connection connection) {
+        if (!connection.isFirst()) {
+            moves.remove(connection.session().id());
+        }
+    }
+
+    @Override
+    public void delivered(long zxid, LoggedTxn txn) {
+        if (txn.isMove()) {
+            moves.merge(txn.sessionId(), 1, Integer::sum);
+        }
+    }
+
+    /**
+     * A second move is a late one from a server that the client has left. It ends the present
+     * connection, as in ZooKeeper.
+     */
+    private boolean hasLostItsSession(Connection connection) {
+        return moves.getOrDefault(connection.session().id(), 0) > 1;
+    }
+
     /** Each reply is one occasion, because its connection has outlived the pauses so far. */
     @Override
     public void heard(Connection connection, long zxid) {
@@ -36,6 +65,7 @@ public final class PausesDisconnectNobody implements Check {
     private boolean isExempt(Connection connection) {
         return connection.timeoutMillis() / 3 <= pauseMillisMax + MARGIN_MILLIS
                 || connection.isSlow()
+                || hasLostItsSession(connection)
                 || connection.session().isReadOnly();
     }
 
