@@ -212,7 +212,7 @@ public final class Election {
     /**
      * The same at each ping of a leader. A connected voter is reminded less and less often:
      * ZooKeeper must also hear from the followers, and asks them only after up to a minute without
-     * any notification. A query goes out at each call, so that a dead connection is replaced soon.
+     * any notification. With {@code asQuery}, each call sends a query, to find a dead connection.
      */
     public void remindAgain(long voter, boolean asQuery) {
         long count = reminders.merge(voter, 1L, Long::sum);
