@@ -156,7 +156,7 @@ def rates_caption(lines: dict[str, Line], facts: dict[str, Any]) -> str:
         caption(facts)
         + (f" etcd has version {facts['etcd']}." if facts.get("etcd") else "")
         + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs at best."
-        + f" {sum(bool(run['void']) for run in runs)} of the {len(runs)} runs were [disturbed](../bench/README.md#method)."
+        + f" [Disturbed](../bench/README.md#method) runs: {sum(bool(run['void']) for run in runs)} of {len(runs)}."
     )
 
 
