@@ -224,8 +224,11 @@ class Lab:
     def start(self, name, **more):
         return self.make(name, **more).launch()
 
-    def start_three(self, name, heap=None, extra=(), jvm=(), cloud=None):
-        """cloud: a Cloud, which delays their syncs and packets."""
+    def start_three(self, name, heap=None, extra=(), data=None, jvm=(), cloud=None):
+        """Each server starts with a copy of the directory `data`, if one is given.
+
+        cloud: a Cloud, which delays the servers' syncs and packets.
+        """
         host = cloud.host if cloud else "127.0.0.1"
         ports = free_ports(9)
         lines = [
@@ -238,6 +241,10 @@ class Lab:
             self.make(name, port=ports[3 * i + 2], extra=lines, heap=heap, jvm=jvm, myid=i + 1)
             for i in range(3)
         ]
+        if data is not None:
+            for server in servers:
+                shutil.copytree(data, server.directory / "data", dirs_exist_ok=True)
+            os.sync()
         for server in servers:
             if cloud:
                 cloud.adopt(server)
