@@ -6,12 +6,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import zabra.bench.BenchException;
 import zabra.storage.DurableFiles;
@@ -25,8 +22,6 @@ public final class AotCache {
 
     private static final String CACHE = "zabra.aot";
     private static final String CLASS_LIST = "classes";
-    private static final String PREFIX = "zabra-aot-";
-    private static final long SCRATCH_BYTES = 1L << 30;
 
     /** Only classes: no profiles and no machine code. Decision 0205 has the reasons. */
     private static final List<String> TRAINING =
@@ -65,11 +60,9 @@ public final class AotCache {
         if (!Files.isWritable(target.path().getParent())) {
             throw new IOException(target.path().getParent() + " cannot be written");
         }
-        Path directory =
-                Files.createTempDirectory(scratch(), PREFIX + ProcessHandle.current().pid() + "-");
-        deleteLeftovers(directory);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory), "shutdown"));
-        try {
+        try (TrainingDirectory files = TrainingDirectory.create()) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(files), "shutdown"));
+            Path directory = files.path();
             out.println("Training: running temporary servers for about 20 seconds");
             List<String> fitting = fitting(target, flag);
             train(launcher, directory, joined(fitting, target.isLinked() ? TRAINING : LISTING));
@@ -91,8 +84,6 @@ public final class AotCache {
                     target.path(), Files.size(cache) / 1_000_000, withMillis, withoutMillis);
         } catch (BenchException e) {
             throw new IOException("the training failed: " + e.getMessage(), e);
-        } finally {
-            delete(directory);
         }
     }
 
@@ -106,39 +97,6 @@ public final class AotCache {
         List<String> flags =
                 joined(fitting(cache, flag), required(cache.path().getFileName().toString()));
         return TrainingServer.startsJvm(launcher, cache.path().getParent(), flags);
-    }
-
-    /** The default directory for temporary files may be on the disk of a server's log. */
-    private static Path scratch() {
-        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        Path memory = Path.of("/dev/shm");
-        return temporary.equals(Path.of("/tmp"))
-                        && Files.isWritable(memory)
-                        && memory.toFile().getUsableSpace() >= SCRATCH_BYTES
-                ? memory
-                : temporary;
-    }
-
-    /** A killed training leaves its directory, which may take memory until the next boot. */
-    static void deleteLeftovers(Path own) {
-        try (Stream<Path> beside = Files.list(own.getParent())) {
-            for (Path other : beside.toList()) {
-                Matcher name =
-                        Pattern.compile(PREFIX + "(\\d{1,18})-.*")
-                                .matcher(other.getFileName().toString());
-                if (name.matches()
-                        && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()
-                        && Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)
-                        && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS)
-                                .equals(Files.getOwner(own))) {
-                    delete(other);
-                }
-            }
-        } catch (IOException | UncheckedIOException e) {
-            System.err.println(
-                    "zabra: the files of an earlier training could not be deleted: "
-                            + e.getMessage());
-        }
     }
 
     private static List<String> fitting(CacheFile cache, String flag) {
@@ -201,19 +159,15 @@ public final class AotCache {
     }
 
     /** Ctrl-C would leave the servers of the training and their data. */
-    private static void cleanUp(Path directory) {
+    private static void cleanUp(TrainingDirectory files) {
         List<ProcessHandle> servers = ProcessHandle.current().descendants().toList();
         servers.forEach(ProcessHandle::destroyForcibly);
         servers.forEach(server -> ProcessEnd.await(server, Duration.ofSeconds(10)));
         try {
-            delete(directory);
+            files.close();
         } catch (IOException | UncheckedIOException e) {
-            System.err.println("zabra: " + directory + " could not be deleted: " + e.getMessage());
+            System.err.println(
+                    "zabra: " + files.path() + " could not be deleted: " + e.getMessage());
         }
-    }
-
-    /** After Ctrl-C, two threads call this. */
-    private static synchronized void delete(Path directory) throws IOException {
-        ServerFiles.delete(directory);
     }
 }
