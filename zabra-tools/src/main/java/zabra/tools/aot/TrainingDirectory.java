@@ -14,10 +14,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import zabra.tools.dev.ServerFiles;
 
 /**
- * The temporary directory of one training. A process has only one such directory at a time.
+ * The temporary directory of one training. A process may have only one such directory at a time,
+ * because the process loses a file's lock when it closes any channel of that file.
  *
  * <p>A killed training leaves its directory, which may take memory until the next boot. So the next
  * training deletes that directory. A file lock shows whether a training still runs. A process id
@@ -29,7 +31,10 @@ final class TrainingDirectory implements Closeable {
     private static final String PREFIX = "zabra-aot-";
     private static final long NEEDED_BYTES = 1L << 30;
 
-    /** This file is empty until its training has locked it. */
+    /**
+     * A training locks this file, and then writes a byte. So an empty file without a lock may
+     * belong to a training that is just beginning.
+     */
     private static final String LOCK = "training.lock";
 
     private final Path path;
@@ -62,11 +67,10 @@ final class TrainingDirectory implements Closeable {
             lock.lock();
             lock.write(ByteBuffer.allocate(1));
         } catch (IOException | DirectoryIteratorException e) {
-            System.err.println(
-                    "zabra: if this training is killed, delete "
-                            + path
-                            + " yourself: "
-                            + e.getMessage());
+            System.err.printf(
+                    "zabra: %s could not be locked (%s). If this training is killed, delete that"
+                            + " directory.%n",
+                    path, e);
         }
         return own;
     }
@@ -97,8 +101,16 @@ final class TrainingDirectory implements Closeable {
     /** Deletes the directory. After Ctrl-C, two threads call this method. */
     @Override
     public synchronized void close() throws IOException {
-        // Without the lock file, no other training begins to delete the same directory.
-        try (lock) {
+        if (!Files.exists(path)) {
+            lock.close();
+            return;
+        }
+        // The lock file goes last, so that the next training completes an interrupted deletion.
+        try (lock;
+                Stream<Path> entries = Files.list(path)) {
+            for (Path entry : entries.filter(each -> !each.endsWith(LOCK)).toList()) {
+                ServerFiles.delete(entry);
+            }
             Files.deleteIfExists(path.resolve(LOCK));
         }
         ServerFiles.delete(path);
