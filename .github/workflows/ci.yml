@@ -132,12 +132,21 @@ jobs:
             17
             25
           cache: maven
-      - run: mvn -B --no-transfer-progress --fail-at-end verify
-      - run: mvn -B --no-transfer-progress --fail-at-end verify -Pslow
-      - run: mvn -B --no-transfer-progress verify -Psoak '-Dtest=LongRacesTest#holdsOnThisProcessor' -pl :zabra-threads -am
-      - run: sudo apt-get update && sudo apt-get install -y python3-cryptography python3-kazoo python3-pure-sasl
-      - run: mvn -B --no-transfer-progress verify -Pinterop -pl :zabra-interop -am
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-version: 2.9.0-0
+      - run: .ci/install
       - run: .ci/tutorial
+      - run: .ci/java-tests soak 'LongRacesTest#holdsOnThisProcessor'
+      # Several tests need root, and .ci/java-tests fails if they are skipped.
+      - run: |
+          code=0
+          for suite in fast simulation slow interop; do
+            sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/java-tests "$suite" || code=$?
+          done
+          exit "$code"
+      - if: always()
+        run: sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
