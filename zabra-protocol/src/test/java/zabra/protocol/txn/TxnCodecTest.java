@@ -58,6 +58,14 @@ class TxnCodecTest {
                 0x0100000e67be0000L, 3, 0x100000002L, 99, txn, hasDigest, hasDigest ? -5 : 0);
     }
 
+    /** The decoder switches over opcodes, so the compiler cannot tell if it lacks a kind. */
+    @Test
+    void theSamplesCoverEveryKindOfTransaction() {
+        assertThat(all().<Class<?>>map(Txn::getClass))
+                .hasSameElementsAs(
+                        Stream.of(Txn.class.getDeclaredClasses()).filter(Class::isRecord).toList());
+    }
+
     @ParameterizedTest
     @MethodSource("all")
     void whatIsWrittenIsRead(Txn txn) {
