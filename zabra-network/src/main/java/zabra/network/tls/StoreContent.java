@@ -214,7 +214,8 @@ final class StoreContent {
 
     private KeyStore ofPem(boolean withKeys) throws IOException, GeneralSecurityException {
         PemFile pem = PemFile.read(bytes, withKeys ? password : null);
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        // The store stays in memory. PKCS12 would derive a key from the password for each access.
+        KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         if (withKeys && !pem.keys().isEmpty()) {
             PrivateKey key = pem.keys().getFirst();
