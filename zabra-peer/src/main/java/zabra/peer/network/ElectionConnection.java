@@ -272,7 +272,7 @@ final class ElectionConnection {
     void closed(Wire wire) {
         if (wire.equals(open) && !port.isStopped()) {
             port.log().info("Election connection to server " + sid + " lost");
-            lost("connection lost");
+            lost(wire.whyClosed().orElse("connection lost"));
         }
     }
 
@@ -335,15 +335,20 @@ final class ElectionConnection {
         }
         port.introduce(wire, wire::close);
         effort = Effort.AWAITING_CALL;
-        timer = port.loop().after(port.options().callBackMillis(), this::notCalled);
+        timer = port.loop().after(port.options().callBackMillis(), () -> notCalled(wire));
     }
 
-    private void notCalled() {
+    /** The server may have refused the TLS handshake or the login on the given connection. */
+    private void notCalled(Wire asked) {
         timer = null;
         effort = Effort.NONE;
         String problem =
-                "accepts connections, but does not answer: it may be frozen, or unable to reach"
-                        + " this server's election port";
+                asked.whyClosed()
+                        .map(why -> "refuses this server: " + why)
+                        .orElse(
+                                "accepts connections, but does not answer: it may be frozen, have"
+                                        + " other settings for TLS or logins, or be unable to reach"
+                                        + " this server's election port");
         port.log().info("Server " + sid + " " + problem);
         unreachable("it " + problem);
     }
