@@ -26,7 +26,9 @@ import zabra.admin.operations.Call;
 import zabra.admin.operations.Envelope;
 import zabra.admin.operations.LocalRequest;
 import zabra.admin.operations.Operation;
+import zabra.admin.operations.Operations;
 import zabra.admin.operations.RelayPath;
+import zabra.admin.reports.NextFlags;
 import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.json.JsonRecords;
@@ -127,9 +129,14 @@ final class EveryOperationTest {
     @ParameterizedTest
     @MethodSource("zabra.admin.operations.Operations#all")
     void eachEntranceAppliesTheRight(Operation<?, ?> operation) throws Exception {
-        Call<?> call = new Call<>(operation, ARGUMENTS.get(operation.arguments().syntax()));
+        Call<?> call =
+                operation.equals(Operations.NOTE_FLAGS)
+                        ? Operations.NOTE_FLAGS.with(
+                                new NextFlags(List.of(), List.of(), List.of(), List.of()))
+                        : new Call<>(operation, ARGUMENTS.get(operation.arguments().syntax()));
         String found = call.arguments().equals("/0x7") ? "NONODE" : "ok";
-        String forAnn = operation.path().matches("/backup|/store") ? "refused" : found;
+        String forLocalUser = operation.path().matches("/backup|/store") ? "refused" : found;
+        String forAnn = operation.path().equals("/next-flags") ? "refused" : forLocalUser;
         String forEve = FOR_STRANGERS.contains(operation.path()) ? "ok" : "refused";
 
         for (String path : List.of(call.path(), RelayPath.ANY.path(2, call))) {
@@ -139,8 +146,8 @@ final class EveryOperationTest {
         assertThat(byQuorumPort("ann", call)).isEqualTo(forAnn);
         assertThat(byQuorumPort("eve", call)).isEqualTo(forEve);
 
-        assertThat(byLocalSocket(1, call)).isEqualTo(forAnn);
-        assertThat(byLocalSocket(2, call)).isEqualTo(forAnn);
+        assertThat(byLocalSocket(1, call)).isEqualTo(forLocalUser);
+        assertThat(byLocalSocket(2, call)).isEqualTo(forLocalUser);
         assertThat(byLocalSocket(3, call))
                 .isEqualTo(call.path().matches("/facts|/access.*|/prove-link/9") ? "ok" : forEve);
 

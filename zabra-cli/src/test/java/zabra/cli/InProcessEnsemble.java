@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -145,7 +146,7 @@ final class InProcessEnsemble implements AutoCloseable {
     }
 
     void stop(int sid) {
-        running.remove(sid).close();
+        Optional.ofNullable(running.remove(sid)).ifPresent(ZabraServer::close);
     }
 
     @Override

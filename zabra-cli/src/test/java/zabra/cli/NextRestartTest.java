@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -18,11 +19,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.admin.reports.NextFlags;
 import zabra.client.ZabraClient;
 import zabra.fixtures.OwnPorts;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
+import zabra.server.serving.start.ProcessFlags;
+import zabra.tools.connect.LocalTarget;
+import zabra.tools.data.DataLocation;
 
 /** What the status says about the next restart of one server, and what that restart then does. */
 @Tag("slow")
@@ -102,6 +107,45 @@ final class NextRestartTest {
             assertThat(Run.of(mntr).out()).containsPattern("restart_fails.*\t1");
             assertThat(Run.of("server", "--check", file.toString()).err())
                     .contains("is also clientPort");
+        }
+    }
+
+    @Test
+    void aCheckTellsTheServerItsNextFlags() throws Exception {
+        try (var _ = start()) {
+            Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Xmx2g\n");
+            awaitStatus("java.env has changed since the start");
+            assertThat(Run.of("check", file.toString()).code()).isZero();
+            assertThat(awaitStatus("java.env.")).doesNotContain("restart-unknown");
+
+            tell(List.of("zookeeper.DigestAuthenticationProvider.enabled=false"), List.of());
+            awaitStatus("nothing proves the change of DigestAuthenticationProvider.enabled.");
+            tell(List.of(), List.of("-javaagent:new.jar=hunter2"));
+            assertThat(awaitStatus("nothing proves the change of -javaagent:new.jar."))
+                    .doesNotContain("hunter2");
+
+            Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Xmx3g\n");
+            awaitStatus("java.env has changed since the start");
+        }
+    }
+
+    private void tell(List<String> properties, List<String> untried) throws IOException {
+        List<String> sums = ProcessFlags.ofThisProcess(Optional.of(file)).files();
+        LocalTarget.of(new DataLocation(file, null))
+                .noteFlags(new NextFlags(sums, properties, List.of(), untried));
+    }
+
+    @Test
+    void withoutLocalAccessChangedFlagsStayUnknown() throws Exception {
+        Files.write(file, List.of("local.access=false"), StandardOpenOption.APPEND);
+        try (var _ = start()) {
+            Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Xmx2g\n");
+            assertThat(
+                            ReloadSite.eventually(() ->
+                                    Run.of("check", file.toString())
+                                            .out()
+                                            .contains("add --accept=restart-unknown\n")))
+                    .isTrue();
         }
     }
 

@@ -92,6 +92,16 @@ final class ReloadSite implements AutoCloseable {
         }
     }
 
+    /** A copy of the lines that {@link #set} has written for the server. */
+    Map<String, String> linesOf(int sid) {
+        return new LinkedHashMap<>(settings.get(sid));
+    }
+
+    void restore(int sid, Map<String, String> lines) throws IOException {
+        settings.put(sid, new LinkedHashMap<>(lines));
+        servers.write(sid);
+    }
+
     /** Server 1 starts last, and so follows. */
     void start(ServerEnvironment environment) throws Exception {
         boolean alone = settings.size() == 1;

@@ -34,10 +34,12 @@ import zabra.server.administration.control.ZnodeEntrance;
 import zabra.server.administration.load.SessionControl;
 import zabra.server.administration.load.TenantLimitLog;
 import zabra.server.administration.reload.CertificateTrial;
+import zabra.server.administration.reload.ClientRestartProof;
 import zabra.server.administration.reload.ClientShutOut;
 import zabra.server.administration.reload.ConnectedClients;
 import zabra.server.administration.reload.FileWatch;
 import zabra.server.administration.reload.MemberProofs;
+import zabra.server.administration.reload.MemberRestartProof;
 import zabra.server.administration.reload.Privileges;
 import zabra.server.administration.reload.Reloader;
 import zabra.server.config.ConfigSource;
@@ -57,6 +59,7 @@ import zabra.server.run.ReplicaThread;
 import zabra.server.selfcheck.capacity.CapacityMonitor;
 import zabra.server.selfcheck.checklist.OwnFacts;
 import zabra.server.selfcheck.checklist.RootAcl;
+import zabra.server.selfcheck.forecast.ChangeProofs;
 import zabra.server.selfcheck.forecast.ContradictionWatch;
 import zabra.server.selfcheck.forecast.Forecast;
 import zabra.server.selfcheck.forecast.NextStart;
@@ -127,6 +130,8 @@ public final class ZabraServer implements AutoCloseable {
     private final ConnectedClients connected;
     private final Forecast forecast;
     private final OwnFacts facts;
+    private final Optional<CertificateTrial> certificateTrial;
+    private final Optional<MemberProofs> memberProofs;
     private final MemberProbes probes;
     private final OpenFindings findings;
     private final ChartSamples samples;
@@ -196,6 +201,9 @@ public final class ZabraServer implements AutoCloseable {
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
         capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
         connected = newConnectedClients();
+        ReportSource others = dispatcher.membersFor(Caller.localUser());
+        certificateTrial = newCertificateTrial(others);
+        memberProofs = newMemberProofs(others);
         forecast = newForecast(certificates);
         facts = newFacts();
         probes = newProbes();
@@ -370,31 +378,34 @@ public final class ZabraServer implements AutoCloseable {
                 capacity.clients());
     }
 
-    /** Returns the trial of new certificate files, if the servers use TLS with each other. */
-    private Optional<CertificateTrial> followCertificates(ReportSource others) {
-        Optional<CertificateTrial> trial =
-                status.member()
-                        .filter(_ -> config.ensemble().orElseThrow().ports().tls().isPresent())
-                        .map(own ->
-                                new CertificateTrial(settings, member, own, others, certificates));
-        trial.ifPresent(CertificateTrial::start);
+    /** Empty unless the servers use TLS with each other. */
+    private Optional<CertificateTrial> newCertificateTrial(ReportSource others) {
+        return status.member()
+                .filter(_ -> config.ensemble().orElseThrow().ports().tls().isPresent())
+                .map(own -> new CertificateTrial(settings, member, own, others, certificates));
+    }
+
+    private Optional<MemberProofs> newMemberProofs(ReportSource others) {
+        return status.member()
+                .map(own ->
+                        new MemberProofs(settings, member, peer, own, others, certificateTrial));
+    }
+
+    private void followCertificates() {
+        certificateTrial.ifPresent(CertificateTrial::start);
         certificates.whenChanged(() -> {
             forecast.reloaded();
             connected.review();
-            trial.ifPresent(CertificateTrial::filesTaken);
+            certificateTrial.ifPresent(CertificateTrial::filesTaken);
         });
-        return trial;
     }
 
     private Reloader newReloader() {
-        ReportSource others = dispatcher.membersFor(Caller.localUser());
-        Optional<CertificateTrial> trial = followCertificates(others);
         return new Reloader(
                 members.ownId(),
                 settings,
                 forecast,
-                status.member()
-                        .map(own -> new MemberProofs(settings, member, peer, own, others, trial)),
+                memberProofs,
                 new ClientShutOut(listener, pages, settings),
                 connected,
                 certificates,
@@ -402,7 +413,12 @@ public final class ZabraServer implements AutoCloseable {
     }
 
     private Forecast newForecast(Certificates certificates) {
-        NextStart next = new NextStart(settings, status, disks, certificates);
+        ChangeProofs proofs =
+                new ChangeProofs(
+                        memberProofs.map(others -> new MemberRestartProof(others, certificates)),
+                        new ClientRestartProof(
+                                new ClientShutOut(listener, pages, settings), certificates));
+        NextStart next = new NextStart(settings, status, disks, certificates, proofs);
         Optional<ContradictionWatch> contradictions =
                 config.ensemble()
                         .map(own ->
@@ -583,8 +599,9 @@ public final class ZabraServer implements AutoCloseable {
         handlers.bindStatus(facts, capacity, samples);
         handlers.bindLoad(new SessionControl(peer, listener, clock), clock);
         handlers.bindAccess(access);
+        followCertificates();
         Reloader reloader = newReloader();
-        handlers.bindReload(reloader);
+        handlers.bindReload(reloader, forecast);
         if (config.monitor().source().filter(ConfigSource::isWatched).isPresent()) {
             FileWatch watch =
                     new FileWatch(

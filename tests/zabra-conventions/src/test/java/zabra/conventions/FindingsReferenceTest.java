@@ -3,7 +3,6 @@ package zabra.conventions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,8 +14,8 @@ final class FindingsReferenceTest {
 
     @Test
     void theManualListsEveryFinding() throws IOException {
-        page.expectSection("status", table(kind -> kind.scope() == FindingKind.Scope.STATUS));
-        page.expectSection("check", table(kind -> kind.scope() != FindingKind.Scope.STATUS));
+        page.expectSection("status", table(true));
+        page.expectSection("check", table(false));
     }
 
     @Test
@@ -26,20 +25,33 @@ final class FindingsReferenceTest {
                 .allMatch(kind -> kind.advice().isEmpty() == (kind.severity() == Severity.OK));
     }
 
-    private static String table(Predicate<FindingKind> listed) {
-        return ReferencePage.table("id", "severity", "means", "for a stop", "what to do")
+    private static String table(boolean ofStatus) {
+        return ReferencePage.table(
+                        cells(ofStatus, "id", "severity", "means", "for a stop", "what to do"))
                 + Stream.of(FindingKind.values())
-                        .filter(listed)
-                        .map(FindingsReferenceTest::row)
+                        .filter(kind -> ofStatus == (kind.scope() == FindingKind.Scope.STATUS))
+                        .map(kind -> ReferencePage.row(row(kind, ofStatus)))
                         .collect(Collectors.joining());
     }
 
-    private static String row(FindingKind kind) {
-        return ReferencePage.row(
+    /** The check's table has no column for a stop, because the severity says the same. */
+    private static String[] cells(
+            boolean ofStatus,
+            String id,
+            String severity,
+            String means,
+            String stop,
+            String advice) {
+        return ofStatus
+                ? new String[] {id, severity, means, stop, advice}
+                : new String[] {id, severity, means, advice};
+    }
+
+    private static String[] row(FindingKind kind, boolean ofStatus) {
+        return cells(
+                ofStatus,
                 "`" + kind.id() + "`",
-                kind.scope() == FindingKind.Scope.STATUS
-                        ? kind.severity().label()
-                        : kind.severity().labelOfCheck(),
+                ofStatus ? kind.severity().label() : kind.severity().labelOfCheck(),
                 kind.meaning(),
                 kind.stop().meaning(),
                 ReferencePage.prose(kind.advice()).replaceAll("\\)(#[a-z-]+)", "$1)"));

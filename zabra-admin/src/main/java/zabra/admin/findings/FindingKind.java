@@ -509,7 +509,8 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.UNKNOWN,
             StopRule.DOUBTS,
-            "a server cannot judge its next start",
+            "a server cannot judge its next start, or [nothing proves a"
+                    + " change](status.md#changed-files)",
             "Ask again. If this lasts, look at its disks and at DNS."),
     BACKUP_STORE_UNKNOWN(
             "backup-store-unknown",
@@ -966,7 +967,8 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.BLOCKER,
             StopRule.BLOCKS,
-            "the disk has no room for a snapshot and a log",
+            "the disk has no room for a start. Only a warning if it lacks room for the next"
+                    + " snapshot and a whole log",
             "Make room: a server whose disk is full ends."),
     DATA_MEMORY(
             "data-memory",

@@ -10,10 +10,8 @@ public enum StopRule {
     ENDANGERS("The named servers must not stop, because the quorum needs them."),
     OVERLOADS("The named servers must not stop, because their clients need them."),
     WAIT("No server that serves may stop."),
-    FORBIDS("Neither this server nor any server that serves may stop."),
-    DISQUALIFIES(
-            "Neither this server nor any server that serves may stop. The others cannot rely on"
-                    + " this server."),
+    FORBIDS("Stop no server."),
+    DISQUALIFIES("Stop no server. The others cannot rely on this server."),
     BLOCKS("The check fails, also with `--accept`.");
 
     private final String meaning;

@@ -1,11 +1,17 @@
 package zabra.admin.operations;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.function.Function;
 import zabra.admin.reports.LoadQuery;
+import zabra.admin.reports.NextFlags;
 import zabra.admin.reports.Reports;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.SessionQuery;
+import zabra.json.JsonReader;
+import zabra.json.JsonRecords;
 import zabra.protocol.Paths;
 
 /**
@@ -65,6 +71,10 @@ public record Arguments<A>(String syntax, Function<A, String> writer, Parser<A> 
                     "/VERDICT",
                     store -> ofAge(store.restorable() ? 'y' : 'n', store.ageMillis()),
                     text -> new ServerFacts.Store(text.startsWith("/y"), age("yn", text)));
+
+    /** JSON in Base64, because a path cannot hold each character. */
+    static final Arguments<NextFlags> FLAGS =
+            new Arguments<>("/FLAGS", Arguments::ofFlags, Arguments::flags);
 
     private static final long AGE_SECONDS_MAX = 9_999_999;
 
@@ -133,6 +143,28 @@ public record Arguments<A>(String syntax, Function<A, String> writer, Parser<A> 
             case "path" -> new LoadQuery(recent, LoadQuery.Filter.PATH, toPath(subject));
             default -> throw AdminException.unknownOperation();
         };
+    }
+
+    private static String ofFlags(NextFlags flags) {
+        return "/"
+                + Base64.getUrlEncoder()
+                        .encodeToString(
+                                JsonRecords.write(flags)
+                                        .toString()
+                                        .getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static NextFlags flags(String text) {
+        try {
+            return JsonRecords.read(
+                    NextFlags.class,
+                    JsonReader.read(
+                            new String(
+                                    Base64.getUrlDecoder().decode(value(text)),
+                                    StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("not JSON", e);
+        }
     }
 
     private static String ofAge(char letter, long millis) {

@@ -9,6 +9,7 @@ import zabra.admin.reports.AccessReports;
 import zabra.admin.reports.Diagnostics;
 import zabra.admin.reports.LeaderMove;
 import zabra.admin.reports.LoadQuery;
+import zabra.admin.reports.NextFlags;
 import zabra.admin.reports.Reload;
 import zabra.admin.reports.Reports;
 import zabra.admin.reports.Reports.None;
@@ -373,6 +374,16 @@ public final class Operations {
                     "0.5.0",
                     "opens a new connection to server N, before that server reloads",
                     Trait.CONNECTS);
+
+    public static final Operation<NextFlags, None> NOTE_FLAGS =
+            declare(
+                    "/next-flags",
+                    Arguments.FLAGS,
+                    None.class,
+                    Right.SERVER_USER,
+                    new Effect.Notes(),
+                    "0.8.0",
+                    "`zabra check` reports the flags of the next start");
 
     private Operations() {}
 

@@ -20,7 +20,10 @@ public enum Right {
      */
     RULES_ADMINISTRATOR("an administrator, or the user of any member"),
 
-    ADMINISTRATOR("an administrator");
+    ADMINISTRATOR("an administrator"),
+
+    /** The operation makes the server read files that the caller names. */
+    SERVER_USER("the user of a member, with local access");
 
     private final String holder;
 

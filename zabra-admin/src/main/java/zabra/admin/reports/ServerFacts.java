@@ -55,6 +55,7 @@ public record ServerFacts(
      * @param logWaitMillis how long the log has been waiting for its disk
      * @param ownLine the value of its own server line; empty for a standalone server
      * @param connections empty before release 0.7.0
+     * @param provesChanges empty before release 0.8.0, whose servers prove their changed files
      */
     public record Evidence(
             Optional<Backup> backup,
@@ -63,7 +64,8 @@ public record ServerFacts(
             Optional<List<Long>> followers,
             Optional<Long> logWaitMillis,
             String ownLine,
-            Optional<Connections> connections) {
+            Optional<Connections> connections,
+            Optional<Boolean> provesChanges) {
         public static final Evidence NONE =
                 new Evidence(
                         Optional.empty(),
@@ -72,6 +74,7 @@ public record ServerFacts(
                         Optional.empty(),
                         Optional.empty(),
                         "",
+                        Optional.empty(),
                         Optional.empty());
     }
 
@@ -190,6 +193,11 @@ public record ServerFacts(
     /** Whether the server proves its links and its restart. Releases before 0.5.0 do not. */
     public boolean predicts() {
         return evidence.logWaitMillis.isPresent();
+    }
+
+    /** Whether the server says so if nothing proves a change. Releases before 0.8.0 do not. */
+    public boolean provesChanges() {
+        return evidence.provesChanges.orElse(false);
     }
 
     /** Whether the server has not read its disk or its tree in time. */

@@ -61,7 +61,9 @@ public record MemberStatus(
         /** Its answer, or that with its facts, may still come. */
         LATE,
         /** It does not tell its facts to this user. */
-        NOT_ALLOWED
+        NOT_ALLOWED,
+        /** The same, because it has refused the login of this user. */
+        LOGIN_REFUSED
     }
 
     /** What a server is doing. The names appear in JSON. */
@@ -252,7 +254,7 @@ public record MemberStatus(
         if (facts.filter(ServerFacts::predicts).isPresent()) {
             return facts.get().complete() ? Evidence.TOLD : Evidence.LATE;
         }
-        if (obstacle == Obstacle.NOT_ALLOWED) {
+        if (obstacle == Obstacle.NOT_ALLOWED || obstacle == Obstacle.LOGIN_REFUSED) {
             return Evidence.HIDDEN;
         }
         return isLate() || (!isReachable() && facts.isEmpty())

@@ -229,6 +229,10 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         List<Finding> found = new ArrayList<>();
         facts.ifPresent(told -> told.findings().forEach(one -> found.add(one.finding())));
         boolean complete = facts.filter(ServerFacts::complete).isPresent();
+        if (!complete) {
+            // Another finding says that the limits and the disks could not be seen.
+            found.removeIf(one -> one.is(FindingKind.CAPACITY));
+        }
         if (!complete || server.mode() == MemberStatus.Mode.SEARCHING) {
             found.removeIf(one -> one.is(FindingKind.RESTART_UNKNOWN));
         } else if (server.evidence() == Evidence.CANNOT_TELL) {
@@ -255,7 +259,13 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                         + " seen.";
         FindingKind kind = FindingKind.SERVER_DETAILS_UNKNOWN;
         return switch (server.evidence()) {
-            case HIDDEN -> kind.found(text);
+            case HIDDEN ->
+                    server.obstacle() == MemberStatus.Obstacle.LOGIN_REFUSED
+                            ? kind.found(
+                                    "It has refused the login of this command. " + text,
+                                    "Check the user and the password, or the Kerberos ticket. The"
+                                            + " server's log says why it has refused.")
+                            : kind.found(text);
             case CANNOT_TELL ->
                     kind.found(
                             text + " So only its role counts for a stop.",

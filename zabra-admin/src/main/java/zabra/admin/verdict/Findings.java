@@ -34,7 +34,7 @@ public final class Findings {
                             "Look at its machine: the process may be frozen, or overloaded.";
                     case HANGS_UP, WRONG_CERTIFICATE, OWN_CERTIFICATE ->
                             "Check its certificate, its authorities and its limits on connections.";
-                    case NONE, PORT_CLOSED, UNREACHABLE, LATE, NOT_ALLOWED ->
+                    case NONE, PORT_CLOSED, UNREACHABLE, LATE, NOT_ALLOWED, LOGIN_REFUSED ->
                             server.hasAnswered()
                                     ? "Check its client address and the firewall."
                                     : FindingKind.SERVER_DOWN.advice();
@@ -130,6 +130,14 @@ public final class Findings {
                 "Its server lines are not the others': it has servers "
                         + theirs
                         + " with other addresses or roles.");
+    }
+
+    /** For a server whose next start would have other members than the server has now. */
+    public static Finding otherMembersInFiles() {
+        return FindingKind.ENSEMBLE_MEMBERS_DIFFER.found(
+                "A restart would change its server lines, so it may stay out of the ensemble.",
+                "To change the members, follow docs/members.md#without-reconfiguration. If nobody"
+                        + " meant the change, take it back.");
     }
 
     public static Finding severalLeaders(List<MemberStatus> leaders) {

@@ -57,6 +57,11 @@ public final class Judge {
         return quorum.servers();
     }
 
+    /** See {@link QuorumFindings#survivesOneFailure}. It is no answer about a stop. */
+    public boolean survivesOneFailure() {
+        return quorum.survivesOneFailure();
+    }
+
     QuorumFindings quorum() {
         return quorum;
     }
@@ -64,9 +69,17 @@ public final class Judge {
     /** The servers that cannot tell all their facts. Releases before 0.7.0 lack the connections. */
     public List<Long> excused() {
         return servers().stream()
-                .filter(one -> !one.evidence().isMissing() && one.connections().isEmpty())
+                .filter(one ->
+                        !one.evidence().isMissing()
+                                && (one.connections().isEmpty() || hasUnprovedChanges(one)))
                 .map(MemberStatus::sid)
                 .toList();
+    }
+
+    private static boolean hasUnprovedChanges(MemberStatus server) {
+        return server.facts()
+                .filter(told -> told.hasFound(FindingKind.RESTART_DIFFERS) && !told.provesChanges())
+                .isPresent();
     }
 
     /**

@@ -82,6 +82,25 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                 .map(FailoverFindings::failures);
     }
 
+    /**
+     * Whether one more server may fail. A server that hides its facts counts by its role, because
+     * scripts of release 0.6.0 ask this with an ordinary login.
+     */
+    boolean survivesOneFailure() {
+        boolean hidden =
+                servers.stream().anyMatch(one -> one.evidence() == Evidence.HIDDEN)
+                        && servers.stream()
+                                .noneMatch(one ->
+                                        one.mode() != Mode.SILENT
+                                                && one.evidence() == Evidence.LATE);
+        return failures()
+                        .or(() ->
+                                status().filter(all -> hidden && all.hasQuorum())
+                                        .map(all -> failover(all).failures()))
+                        .orElse(0)
+                > 0;
+    }
+
     /** A server that has told its facts through another member can elect and commit. */
     private static FailoverFindings failover(EnsembleStatus status) {
         return new FailoverFindings(status, Set.of(FindingKind.SERVER_DOWN.id()));

@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import zabra.admin.reports.LoadQuery;
+import zabra.admin.reports.NextFlags;
 import zabra.admin.reports.Reports;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.SessionQuery;
@@ -57,6 +58,13 @@ final class ArgumentsTest {
                     Operations.NOTE_STORE,
                     new ServerFacts.Store(random.nextBoolean(), seed * 1000L));
             assertSurvives(Operations.FACTS, Reports.NONE);
+            assertSurvives(
+                    Operations.NOTE_FLAGS,
+                    new NextFlags(
+                            List.of("1"),
+                            List.of(text(random), text(random)),
+                            List.of(),
+                            List.of(path)));
             assertSurvives(Operations.ACCESS_CHILDREN, path);
             assertSurvives(Operations.EXPIRE, random.nextLong());
             assertSurvives(Operations.MOVE_LEADER, random.nextLong());

@@ -120,7 +120,8 @@ final class AssessmentTest {
                                 heard,
                                 one.logWaitMillis,
                                 "h:1:2",
-                                one.connections),
+                                one.connections,
+                                Optional.of(true)),
                         List.of(OwnFinding.of(one.own)),
                         one.complete,
                         one.accepted);

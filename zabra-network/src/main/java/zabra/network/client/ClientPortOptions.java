@@ -22,4 +22,9 @@ public record ClientPortOptions(int port, String host, int backlog) {
     public InetSocketAddress address() {
         return host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
     }
+
+    /** Whether the host is empty, 0.0.0.0, or a spelling of [::]. */
+    public boolean isOnAllAddresses() {
+        return host.chars().allMatch(letter -> "[]0:.".indexOf(letter) >= 0);
+    }
 }

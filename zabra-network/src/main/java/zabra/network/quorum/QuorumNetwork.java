@@ -171,7 +171,11 @@ public final class QuorumNetwork {
 
     private CompletableFuture<String> probe(
             long member, QuorumTls triedTls, Optional<QuorumLogins> logins) {
-        QuorumSasl triedSasl = logins.map(sasl::with).orElse(QuorumSasl.OFF);
+        QuorumSasl triedSasl =
+                logins.map(own ->
+                                QuorumSasl.of(
+                                        own, options.connections().election().silenceMillis()))
+                        .orElse(QuorumSasl.OFF);
         CompletableFuture<String> problem = new CompletableFuture<>();
         connections.probePorts(
                 member,

@@ -37,11 +37,6 @@ public final class QuorumSasl {
         return new QuorumSasl(logins, timeoutMillis);
     }
 
-    /** A copy with other logins, for a probe. Any thread. */
-    QuorumSasl with(QuorumLogins other) {
-        return new QuorumSasl(other, timeoutMillis);
-    }
-
     boolean losesUsersWith(QuorumLogins next) {
         return !next.dropsUsersOf(logins).isEmpty();
     }

@@ -64,7 +64,9 @@ public final class QuorumTls {
 
     /** A copy with other certificates, for a probe. Any thread. */
     QuorumTls with(TlsContext other, QuorumTlsOptions options) {
-        return new QuorumTls(() -> other, handshakes, options.calls(), options.accepts());
+        return handshakes == null
+                ? of(() -> other, options.calls(), options.accepts())
+                : new QuorumTls(() -> other, handshakes, options.calls(), options.accepts());
     }
 
     /** Changes the modes, and closes the connections that do not fit the new modes. */

@@ -29,6 +29,17 @@ public final class LocalNames {
         this.rules = rules;
     }
 
+    /** Compares the rules as text, because a pattern equals only itself. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof LocalNames names && names.rules.toString().equals(rules.toString());
+    }
+
+    @Override
+    public int hashCode() {
+        return rules.toString().hashCode();
+    }
+
     /**
      * @param parts how many parts before the realm the principal has; 0 for the default rule
      * @param format what is matched: {@code $0} is the realm, {@code $1} and {@code $2} the parts

@@ -26,7 +26,15 @@ public final class SaslServers {
     private final String defaultRealm;
     private final List<String> warnings;
 
-    private SaslServers(SaslOptions options, Acceptor acceptor, List<String> warnings) {
+    /** The options of the JAAS section if it names Kerberos; else empty. */
+    private final Map<String, ?> kerberos;
+
+    private SaslServers(
+            SaslOptions options,
+            Acceptor acceptor,
+            List<String> warnings,
+            Map<String, ?> kerberos) {
+        this.kerberos = kerberos;
         this.warnings = List.copyOf(warnings);
         this.options = options;
         this.acceptor = acceptor;
@@ -46,7 +54,8 @@ public final class SaslServers {
             return null;
         }
         if (section.isKerberos()) {
-            return new SaslServers(options, Acceptor.byKerberos(section), List.of());
+            return new SaslServers(
+                    options, Acceptor.byKerberos(section), List.of(), section.options());
         }
         List<String> warnings = new ArrayList<>();
         Map<String, String> users = new HashMap<>(section.users(warnings::add));
@@ -56,7 +65,7 @@ public final class SaslServers {
         if (users.isEmpty()) {
             warnings.add(section.namesNoUser(options.jaasFile()));
         }
-        return new SaslServers(options, Acceptor.byPasswords(users, DIGEST), warnings);
+        return new SaslServers(options, Acceptor.byPasswords(users, DIGEST), warnings, Map.of());
     }
 
     private static String defaultRealm() {
@@ -96,6 +105,17 @@ public final class SaslServers {
     /** An argument is empty if clients cannot log in. */
     public static UserChanges changes(Optional<SaslServers> before, Optional<SaslServers> after) {
         return UserChanges.between(passwords(before), passwords(after));
+    }
+
+    /**
+     * Whether a client that can log in now may be refused by the next logins, which may be none.
+     */
+    public boolean losesUsersWith(Optional<SaslServers> next) {
+        UserChanges users = changes(Optional.of(this), next);
+        return !users.removed().isEmpty()
+                || !users.replaced().isEmpty()
+                || (isKerberos()
+                        && next.filter(other -> other.kerberos.equals(kerberos)).isEmpty());
     }
 
     private static Map<String, String> passwords(Optional<SaslServers> logins) {

@@ -17,6 +17,7 @@ import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -60,6 +61,7 @@ public final class TlsContext {
     public static final String GENERATED_AUTHORITY = "CN=Zabra authority ";
 
     private static final char[] NO_PASSWORD = {};
+    private static final String AUTHORITY_KEY_ID = "2.5.29.35";
 
     private final TlsOptions options;
     private final List<String> cipherSuites;
@@ -405,6 +407,66 @@ public final class TlsContext {
                             + " the same trust store will reject it: "
                             + e.getMessage());
         }
+    }
+
+    /** Why a client that can connect with the earlier files may fail with these; empty if none. */
+    public Optional<String> stricterThan(TlsContext earlier) {
+        X509Certificate own = incoming.certificates.getFirst();
+        X509Certificate old = earlier.incoming.certificates.getFirst();
+        if (!own.equals(old) && !isRenewalOf(earlier)) {
+            return Optional.of(
+                    "its clients may not trust its certificate, which has another authority, fewer"
+                            + " names, or is not valid");
+        }
+        if (options.clientAuth() != ClientAuth.NONE
+                && !authorities.containsAll(earlier.authorities)) {
+            return Optional.of("it would trust fewer authorities");
+        }
+        boolean takesAllSuites =
+                cipherSuites.equals(earlier.cipherSuites)
+                        || (!earlier.cipherSuites.isEmpty()
+                                && suites().containsAll(earlier.cipherSuites));
+        if (!options.protocols().containsAll(earlier.options.protocols()) || !takesAllSuites) {
+            return Optional.of("it would allow fewer TLS versions or cipher suites");
+        }
+        // A client whose certificate is no longer asked for loses its identity.
+        boolean asksAlike =
+                options.clientAuth() == earlier.options.clientAuth()
+                        || (options.clientAuth() == ClientAuth.WANT
+                                && earlier.options.clientAuth() == ClientAuth.NEED);
+        boolean checksMore =
+                (options.names().callers() && !earlier.options.names().callers())
+                        || (options.revocation() != earlier.options.revocation()
+                                && options.revocation() != TlsOptions.Revocation.UNCHECKED);
+        return Optional.of("it would check the certificates of its clients in another way")
+                .filter(_ -> !asksAlike || checksMore);
+    }
+
+    private List<String> suites() {
+        return cipherSuites.isEmpty()
+                ? List.of(incoming.context.getDefaultSSLParameters().getCipherSuites())
+                : cipherSuites;
+    }
+
+    /**
+     * Whether a client that trusts the earlier certificate by its authority trusts this one. Two
+     * authorities may have one name, so their identifiers must agree, too.
+     */
+    private boolean isRenewalOf(TlsContext earlier) {
+        X509Certificate own = incoming.certificates.getFirst();
+        X509Certificate old = earlier.incoming.certificates.getFirst();
+        try {
+            own.checkValidity();
+        } catch (CertificateException e) {
+            return false;
+        }
+        return own.getIssuerX500Principal().equals(old.getIssuerX500Principal())
+                && !own.getIssuerX500Principal().equals(own.getSubjectX500Principal())
+                && Arrays.equals(
+                        own.getExtensionValue(AUTHORITY_KEY_ID),
+                        old.getExtensionValue(AUTHORITY_KEY_ID))
+                && incoming.certificates.size() >= earlier.incoming.certificates.size()
+                && CertificateNames.of(own).containsAll(CertificateNames.of(old));
     }
 
     private String ownCertificate() {

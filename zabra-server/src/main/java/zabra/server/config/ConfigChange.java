@@ -62,6 +62,9 @@ public final class ConfigChange {
     private final ConfigSource after;
     private final Set<String> changed;
 
+    /** The warnings of the later reading that name a {@link ConfigRisk}. */
+    private final Set<String> risks;
+
     /** The live keys that keep their values, with the reasons. */
     private final Map<ConfigKey, String> held = new HashMap<>();
 
@@ -69,6 +72,7 @@ public final class ConfigChange {
     public ConfigChange(ServerConfig running, LoadedConfig later) {
         this.running = running;
         read = later.config();
+        risks = later.risks().keySet();
         before = running.monitor().source().orElseThrow();
         after = later.source().orElseThrow();
         changed = before.changedKeys(after);
@@ -164,6 +168,16 @@ public final class ConfigChange {
                             isTaken(key)
                                     ? effect(key)
                                     : held.getOrDefault(key, KeyChange.NEEDS_RESTART)));
+        }
+        return all;
+    }
+
+    /** What proves each change for a restart, by the name of the key. */
+    public Map<String, Set<Proof>> proofs() {
+        Map<String, Set<Proof>> all = new HashMap<>();
+        changed.forEach(name -> all.put(name, before.proofsOf(name, after)));
+        if (newWarnings().stream().anyMatch(risks::contains)) {
+            all.put("an ignored key that zabra check names", Set.of(Proof.NONE));
         }
         return all;
     }

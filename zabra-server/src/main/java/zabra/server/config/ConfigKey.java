@@ -102,6 +102,7 @@ sealed interface ConfigKey {
      * A key that takes effect. {@link KeyGroup} declares it.
      *
      * @param fallback the default; null or -1 if it follows from other keys
+     * @param direction the changes for which the proofs hold
      * @param shownDefault the default in the reference; empty to show {@code fallback}
      * @param meaning Markdown for the reference
      */
@@ -110,6 +111,8 @@ sealed interface ConfigKey {
             Values<T> values,
             T fallback,
             Set<Trait> traits,
+            Set<Proof> proofs,
+            Direction direction,
             String shownDefault,
             String meaning)
             implements ConfigKey {

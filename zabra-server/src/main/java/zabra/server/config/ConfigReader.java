@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,6 +52,19 @@ public final class ConfigReader {
     /** Reads with the given ones instead. */
     public static ConfigReader of(Map<String, String> environment, Properties properties) {
         return new ConfigReader(Map.copyOf(environment), properties, false);
+    }
+
+    /** A reader that is as strict as this one, for another process. */
+    ConfigReader with(Map<String, String> variables, Properties others) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.keySet().removeIf(ConfigReader::setsKey);
+        all.putAll(variables);
+        return new ConfigReader(all, others, strict);
+    }
+
+    /** Whether an environment variable with this name sets a key. */
+    public static boolean setsKey(String variable) {
+        return variable.startsWith(KeyCatalog.ENVIRONMENT_PREFIX);
     }
 
     /** A reader that refuses every unknown key, unless {@code config.strict} is false. */

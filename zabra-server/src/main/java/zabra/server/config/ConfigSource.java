@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,8 +28,9 @@ public final class ConfigSource {
     private static final Pattern IN_SERVER_LINES =
             Pattern.compile("dynamicConfigFile|peerType|(c|secureC)lientPort(Address)?");
 
-    /** The empty host, 0.0.0.0, and all spellings of [::]. */
-    private static final Pattern WILDCARD = Pattern.compile("[\\[\\]0:.]*");
+    /** A line with the default value of such a key switches the check of host names on. */
+    private static final List<ConfigKey> CHECKS_NAMES_IF_SET =
+            List.of(TlsKeys.FIPS_MODE, TlsKeys.OF_SERVERS.names);
 
     /** What the last accepted reading has found. See {@link Settings}. */
     record Reading(
@@ -65,13 +67,7 @@ public final class ConfigSource {
                         new LinkedHashMap<>(settings.inFile()),
                         new LinkedHashMap<>(settings.mistakes()),
                         new LinkedHashMap<>(settings.warningsByText()));
-        derived.put(
-                AUTH_PROVIDERS,
-                List.of(
-                        families.hasEnsembleScheme(),
-                        families.hasKeyScheme(),
-                        families.hasSaslScheme(),
-                        families.hasX509Scheme()));
+        derived.put(AUTH_PROVIDERS, schemes(families));
         derived.put("superUser", families.superUsers());
         derived.put("clientPort", address(config.clientPort()));
         derived.put("secureClientPort", address(config.tls().securePort()));
@@ -114,7 +110,7 @@ public final class ConfigSource {
     }
 
     private static String address(ClientPortOptions port) {
-        boolean everywhere = !port.isListening() || WILDCARD.matcher(port.host()).matches();
+        boolean everywhere = !port.isListening() || port.isOnAllAddresses();
         return (everywhere ? "" : port.host()) + ":" + port.port();
     }
 
@@ -137,6 +133,12 @@ public final class ConfigSource {
         return repeatable;
     }
 
+    /** Reads the files as they are now, with the flags and the variables of another process. */
+    public LoadedConfig readAgain(Map<String, String> variables, Properties properties)
+            throws ConfigException {
+        return reader.with(variables, properties).read(file.orElse(null), overrides);
+    }
+
     /** Reads the files as they are now, with the flags and the environment of the first time. */
     public LoadedConfig readAgain() throws ConfigException {
         return reader.read(file.orElse(null), overrides);
@@ -151,7 +153,10 @@ public final class ConfigSource {
                 .forEach(key -> {
                     if (key instanceof Applied<?> known
                             && !text(key).equals(later.text(key))
-                            && !Objects.equals(value(known), later.value(known))) {
+                            && (!Objects.equals(value(known), later.value(known))
+                                    || (CHECKS_NAMES_IF_SET.contains(key)
+                                            && given.containsKey(key)
+                                                    != later.given.containsKey(key)))) {
                         changed.add(key.names().key());
                     }
                 });
@@ -160,6 +165,38 @@ public final class ConfigSource {
                 .filter(key -> !derived.get(key).equals(later.derived.get(key)))
                 .forEach(changed::add);
         return changed;
+    }
+
+    /** What proves the change of one of the {@link #changedKeys}. */
+    public Set<Proof> proofsOf(String name, ConfigSource later) {
+        // A server may gain schemes and super users. Nothing shows who needs a removed one.
+        if (derived.get(name) instanceof Set<?> some
+                && !Direction.MORE.includes(some, later.derived.get(name))) {
+            return Set.of(Proof.NONE);
+        }
+        if (name.equals(AUTH_PROVIDERS)) {
+            return Set.of(Proof.START);
+        }
+        return KeyCatalog.inFile(name) instanceof Applied<?> key
+                        && key.direction().includes(value(key), later.value(key))
+                ? key.proofs()
+                : Set.of(Proof.NONE);
+    }
+
+    private static Set<String> schemes(IndexedKeys families) {
+        Map<String, Boolean> schemes =
+                new TreeMap<>(
+                        Map.of(
+                                "ensemble",
+                                families.hasEnsembleScheme(),
+                                "key",
+                                families.hasKeyScheme(),
+                                "sasl",
+                                families.hasSaslScheme(),
+                                "x509",
+                                families.hasX509Scheme()));
+        schemes.values().removeIf(isThere -> !isThere);
+        return schemes.keySet();
     }
 
     private Optional<String> text(ConfigKey key) {

@@ -10,7 +10,8 @@ import zabra.server.config.ConfigKey.Trait;
 
 /**
  * Declares the keys of one table in docs/configuration.md, in the order of its rows. A declaration
- * begins with the name, the valid values and the default, and ends with {@link Draft#means}.
+ * begins with the name, the valid values and the default, and ends with {@link Draft#provedBy} and
+ * {@link Proved#means}.
  */
 final class KeyGroup {
     private final List<Applied<?>> keys = new ArrayList<>();
@@ -85,9 +86,41 @@ final class KeyGroup {
             return with(Trait.LIVE);
         }
 
+        /** Declares what shows that a restart with another value works. */
+        Proved<T> provedBy(Proof first, Proof... more) {
+            return new Proved<>(this, EnumSet.of(first, more), Direction.ANY);
+        }
+    }
+
+    /** A key that has declared its proofs. Only such a key can get a meaning. */
+    final class Proved<T> {
+        private final Draft<T> draft;
+        private final Set<Proof> proofs;
+        private final Direction direction;
+
+        private Proved(Draft<T> draft, Set<Proof> proofs, Direction direction) {
+            this.draft = draft;
+            this.proofs = proofs;
+            this.direction = direction;
+        }
+
+        /** Limits the proofs to changes in one direction. */
+        Proved<T> onlyTo(Direction proved) {
+            return new Proved<>(draft, proofs, proved);
+        }
+
         /** Adds the key to the group. */
         Applied<T> means(String markdown) {
-            Applied<T> key = new Applied<>(names, values, fallback, traits, shownDefault, markdown);
+            Applied<T> key =
+                    new Applied<>(
+                            draft.names,
+                            draft.values,
+                            draft.fallback,
+                            draft.traits,
+                            proofs,
+                            direction,
+                            draft.shownDefault,
+                            markdown);
             keys.add(key);
             return key;
         }

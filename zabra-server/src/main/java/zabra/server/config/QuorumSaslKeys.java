@@ -1,6 +1,7 @@
 package zabra.server.config;
 
 import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+import static zabra.server.config.Proof.MEMBERS;
 import static zabra.server.config.Values.onlyTrue;
 import static zabra.server.config.Values.text;
 import static zabra.server.config.Values.trueOrFalse;
@@ -17,6 +18,7 @@ final class QuorumSaslKeys {
     static final Applied<Boolean> ENABLED =
             KEYS.plain("quorum.auth.enableSasl", trueOrFalse(), false)
                     .with(PROTECTS)
+                    .provedBy(MEMBERS)
                     .means(
                             "servers can authenticate to each other, see"
                                     + " [security.md](logins.md#servers-prove-who-they-are)");
@@ -24,28 +26,34 @@ final class QuorumSaslKeys {
             KEYS.plain("quorum.auth.learnerRequireSasl", trueOrFalse(), false)
                     .with(PROTECTS)
                     .live()
+                    .provedBy(MEMBERS)
                     .means("this server authenticates when it connects to another one");
     static final Applied<Boolean> DEMANDS =
             KEYS.plain("quorum.auth.serverRequireSasl", trueOrFalse(), false)
                     .with(PROTECTS)
                     .live()
+                    .provedBy(MEMBERS)
                     .means("this server refuses others that do not authenticate");
     static final Applied<String> SERVER_SECTION =
             KEYS.plain("quorum.auth.server.saslLoginContext", text(), "QuorumServer")
                     .with(PROTECTS)
+                    .provedBy(MEMBERS)
                     .means("section of the JAAS file for servers that connect to this one");
     static final Applied<String> LEARNER_SECTION =
             KEYS.plain("quorum.auth.learner.saslLoginContext", text(), "QuorumLearner")
                     .with(PROTECTS)
+                    .provedBy(MEMBERS)
                     .means("section with the credentials of this server");
     static final Applied<String> SERVICE_PRINCIPAL =
             KEYS.plain("quorum.auth.kerberos.servicePrincipal", text(), "zkquorum/localhost")
                     .with(PROTECTS)
+                    .provedBy(MEMBERS)
                     .means(
                             "principal of the other servers; `_HOST` stands for the host in their"
                                     + " `server.N` line");
     static final Applied<Boolean> CANONICAL_NAMES =
             KEYS.prefixed("kerberos.canonicalizeHostNames", onlyTrue(), false)
+                    .provedBy(MEMBERS)
                     .means(
                             "the `server.N` lines have aliases, and the principals have the names"
                                     + " that DNS has for their addresses");

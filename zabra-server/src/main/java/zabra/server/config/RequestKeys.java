@@ -1,5 +1,8 @@
 package zabra.server.config;
 
+import static zabra.server.config.Proof.MEMBERS;
+import static zabra.server.config.Proof.NONE;
+import static zabra.server.config.Proof.START;
 import static zabra.server.config.Values.atLeast;
 import static zabra.server.config.Values.onlyTrue;
 import static zabra.server.config.Values.share;
@@ -25,16 +28,20 @@ final class RequestKeys {
     static final Applied<Integer> MAX_BUFFER =
             KEYS.raw("jute.maxbuffer", atLeast(1, "(bytes)"), 1_048_575)
                     .live()
+                    .provedBy(MEMBERS)
+                    .onlyTo(Direction.MORE)
                     .means("longest request, in bytes; a longer one closes its connection");
     static final Applied<Integer> MAX_BUFFER_EXTRA =
             KEYS.prefixed("jute.maxbuffer.extrasize", atLeast(0, "(bytes)"), -1)
                     .live()
+                    .provedBy(NONE)
                     .means(
                             "additional bytes for what the server adds to a request, at least 1024;"
                                     + " -1: as `jute.maxbuffer`");
     static final Applied<Integer> OUTSTANDING =
             KEYS.prefixed("globalOutstandingLimit", atLeast(1, ""), 10_000)
                     .live()
+                    .provedBy(START)
                     .means(
                             "requests in progress, over all clients; at the limit the server stops"
                                     + " reading from sockets that have one");
@@ -42,25 +49,34 @@ final class RequestKeys {
             KEYS.prefixed("request_throttle_max_requests", atLeast(0, ""), 0)
                     .alias("requestThrottleLimit")
                     .live()
+                    .provedBy(START)
                     .means("the newer name of that limit; the lower of the two is used; 0: none");
     static final Applied<Integer> THROTTLED_OP =
             KEYS.prefixed("throttled_op_wait_time", atLeast(0, "(ms)"), 0)
                     .alias("throttledOpWaitTime")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LOOSER)
                     .means(
                             "a request that waited longer than this fails with -127, in ms; 0:"
                                 + " never. Clients before ZooKeeper 3.7 do not know this error");
     static final Applied<Integer> LARGE_REQUEST =
             KEYS.prefixed("largeRequestThreshold", atLeast(-1, "(bytes)"), -1)
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LOOSER)
                     .means("a longer request counts as large, in bytes; -1: none does");
     static final Applied<Integer> LARGE_REQUEST_BYTES =
             KEYS.prefixed("largeRequestMaxBytes", atLeast(1, "(bytes)"), 104_857_600)
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means("bytes of large requests in progress; others are refused");
     static final Applied<Integer> MULTI_READ_OPS =
             KEYS.prefixed("multiRead.maxOps", atLeast(Integer.MIN_VALUE, ""), 0)
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LOOSER)
                     .means("parts of a multiRead; 0 or less: no limit");
     static final Applied<Long> MULTI_READ_BYTES =
             KEYS.prefixed(
@@ -68,12 +84,16 @@ final class RequestKeys {
                             wholeLong(Long.MIN_VALUE, Long.MAX_VALUE, "(bytes)"),
                             MemoryLimits.MULTI_READ_BYTES_DEFAULT)
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LOOSER)
                     .means(
                             "bytes of data and names in the reply to a multiRead; 0 or less: only"
                                     + " the memory budget limits it");
     static final Applied<Long> MEMORY_BUDGET =
             KEYS.own("memory.budgetBytes", wholeLong(16L << 20, Long.MAX_VALUE, "(bytes)"), null)
                     .showsDefault("from the heap")
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means(
                             "the [memory budget](limits.md), at least 16777216. A value above the"
                                     + " heap counts as the heap");
@@ -82,6 +102,8 @@ final class RequestKeys {
                             "memory.identityBytes",
                             atLeast(MemoryLimits.SMALL_BYTES, "(bytes)"),
                             MemoryLimits.IDENTITY_BYTES_DEFAULT)
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means(
                             "memory for the identities of one connection. It counts only up to half"
                                     + " of the longest transaction");
@@ -89,6 +111,8 @@ final class RequestKeys {
             KEYS.prefixed("connection_throttle_tokens", atLeast(0, ""), THROTTLE.tokens())
                     .alias("connectionMaxTokens")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LOOSER)
                     .means("new sessions are limited by a bucket with so many tokens; 0: no limit");
     static final Applied<Integer> TOKEN_FILL_TIME =
             KEYS.prefixed(
@@ -97,11 +121,15 @@ final class RequestKeys {
                             (int) THROTTLE.fillMillis())
                     .alias("connectionTokenFillTime")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means("interval at which tokens are added, in ms");
     static final Applied<Integer> TOKEN_FILL_COUNT =
             KEYS.prefixed("connection_throttle_fill_count", atLeast(1, ""), THROTTLE.fillCount())
                     .alias("connectionTokenFillCount")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means("tokens added at each interval");
     static final Applied<Integer> TOKEN_FREEZE_TIME =
             KEYS.prefixed(
@@ -110,6 +138,7 @@ final class RequestKeys {
                             (int) THROTTLE.freezeMillis())
                     .alias("connectionFreezeTime")
                     .live()
+                    .provedBy(NONE)
                     .means(
                             "interval at which the probability of a random refusal changes, in ms;"
                                     + " -1: no random refusals");
@@ -117,20 +146,28 @@ final class RequestKeys {
             KEYS.prefixed("connection_throttle_drop_increase", share(), THROTTLE.dropIncrease())
                     .alias("connectionDropIncrease")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means("added to that probability while the bucket is empty");
     static final Applied<Double> DROP_DECREASE =
             KEYS.prefixed("connection_throttle_drop_decrease", share(), THROTTLE.dropDecrease())
                     .alias("connectionDropDecrease")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means("subtracted from it while there are enough tokens");
     static final Applied<Double> DECREASE_RATIO =
             KEYS.prefixed("connection_throttle_decrease_ratio", share(), THROTTLE.decreaseRatio())
                     .alias("connectionDecreaseRatio")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means("the share of the bucket that is enough");
     static final Applied<Boolean> THROTTLE_WEIGHTED =
             KEYS.prefixed("connection_throttle_weight_enabled", onlyTrue(), false)
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means("new and returning sessions take different numbers of tokens");
     static final Applied<Integer> GLOBAL_SESSION_WEIGHT =
             KEYS.prefixed(
@@ -138,6 +175,8 @@ final class RequestKeys {
                             atLeast(1, ""),
                             THROTTLE.globalWeight())
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means("tokens of a new session");
     static final Applied<Integer> RENEW_SESSION_WEIGHT =
             KEYS.prefixed(
@@ -145,12 +184,17 @@ final class RequestKeys {
                             atLeast(1, ""),
                             THROTTLE.renewWeight())
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means("tokens of a session that returns");
     static final Applied<Boolean> KEEPER =
             KEYS.own("keeper.extensions", trueOrFalse(), false)
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means("accept [ClickHouse Keeper's requests](clickhouse.md)");
     static final Applied<List<String>> LINEARIZABLE =
             KEYS.own("read.linearizable", subtrees(), List.of())
+                    .provedBy(START)
                     .means(
                             "`true`, `false`, or the subtrees in which [reads are"
                                 + " linearizable](semantics.md#linearizable-reads), separated by"

@@ -1,6 +1,8 @@
 package zabra.server.config;
 
 import static zabra.server.config.ConfigKey.Trait.LOWERS_PROTECTION;
+import static zabra.server.config.Proof.CLIENTS;
+import static zabra.server.config.Proof.START;
 import static zabra.server.config.Values.atLeast;
 import static zabra.server.config.Values.offBelowZero;
 import static zabra.server.config.Values.onlyTrue;
@@ -13,38 +15,45 @@ import zabra.server.config.ConfigKey.Applied;
 /** The keys of sessions and connections. */
 final class SessionKeys {
     static final KeyGroup KEYS = new KeyGroup("Sessions and connections");
-    private static final ConnectionOptions CLIENTS = ConnectionOptions.DEFAULT;
+    private static final ConnectionOptions DEFAULTS = ConnectionOptions.DEFAULT;
 
     static final Applied<Integer> SESSION_TIMEOUT_MIN =
             KEYS.plain("minSessionTimeout", atLeast(-1, "(ms)"), -1)
                     .live()
+                    .provedBy(START)
                     .means("shortest session timeout, in ms; -1: two ticks");
     static final Applied<Integer> SESSION_TIMEOUT_MAX =
             KEYS.plain("maxSessionTimeout", atLeast(-1, "(ms)"), -1)
                     .live()
+                    .provedBy(CLIENTS)
                     .means("longest session timeout, in ms; -1: twenty ticks");
     static final Applied<Integer> CONNECTIONS_PER_CLIENT =
             KEYS.plain(
                             "maxClientCnxns",
                             offBelowZero(Integer.MAX_VALUE, "", "connections are not limited"),
-                            CLIENTS.perClientMax())
+                            DEFAULTS.perClientMax())
                     .live()
+                    .provedBy(CLIENTS)
                     .means("connections per client address; 0: no limit");
     static final Applied<Integer> CONNECTIONS =
-            KEYS.prefixed("maxCnxns", atLeast(0, ""), CLIENTS.totalMax())
+            KEYS.prefixed("maxCnxns", atLeast(0, ""), DEFAULTS.totalMax())
                     .live()
+                    .provedBy(CLIENTS)
                     .means("connections in total; 0: no limit");
     static final Applied<Integer> SESSIONLESS_TIMEOUT =
             KEYS.prefixed(
                             "nio.sessionlessCnxnTimeout",
                             atLeast(-1, "(ms)"),
-                            CLIENTS.sessionlessTimeoutMillis())
+                            DEFAULTS.sessionlessTimeoutMillis())
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.LOOSER)
                     .means("time until a connection without a session is closed, in ms");
 
     /** The maximum is above any core count, and below a process's thread limit. */
     static final Applied<Integer> EVENT_LOOPS =
-            KEYS.prefixed("nio.numSelectorThreads", whole(0, 1024, ""), CLIENTS.eventLoops())
+            KEYS.prefixed("nio.numSelectorThreads", whole(0, 1024, ""), DEFAULTS.eventLoops())
+                    .provedBy(START)
                     .means(
                             "threads that serve the clients' sockets and answer reads; 0: one less"
                                     + " than there are cores, but at most one for each 128 MiB of"
@@ -52,17 +61,22 @@ final class SessionKeys {
 
     static final Applied<Boolean> LOCAL_SESSIONS =
             KEYS.plain("localSessionsEnabled", trueOrFalse(), false)
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means(
                             "new sessions are known to their server only, and cost no transaction;"
                                     + " set the same on every server");
     static final Applied<Boolean> LOCAL_SESSIONS_UPGRADING =
             KEYS.plain("localSessionsUpgradingEnabled", trueOrFalse(), false)
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means(
                             "a local session becomes a global one when it creates an ephemeral;"
                                     + " false: the create is refused");
     static final Applied<Boolean> READ_ONLY_MODE =
             KEYS.raw("readonlymode.enabled", onlyTrue(), false)
                     .with(LOWERS_PROTECTION)
+                    .provedBy(START)
                     .means(
                             "a server without a quorum lets clients read if they accept that, and"
                                     + " answers the word `isro`");

@@ -3,6 +3,7 @@ package zabra.server.config;
 import static zabra.server.config.ConfigKey.Trait.LOWERS_PROTECTION;
 import static zabra.server.config.ConfigWarning.Kind.OTHER_VALUE;
 import static zabra.server.config.ConfigWarning.Kind.UNSAFE;
+import static zabra.server.config.Proof.START;
 import static zabra.server.config.Values.atLeast;
 import static zabra.server.config.Values.choice;
 import static zabra.server.config.Values.exactlyYesOrNo;
@@ -34,6 +35,7 @@ final class StorageKeys {
     static final Applied<Duration> PURGE_INTERVAL =
             KEYS.plain("autopurge.purgeInterval", interval("nothing is purged"), Duration.ZERO)
                     .live()
+                    .provedBy(START)
                     .means(
                             "time between purges of old snapshots and logs: hours, or a number with"
                                     + " `ms`, `s`, `m`, `h` or `d`; 0: no purge");
@@ -43,9 +45,11 @@ final class StorageKeys {
                             offBelowZero(Integer.MAX_VALUE, "", "it is treated as 0"),
                             3)
                     .live()
+                    .provedBy(START)
                     .means("snapshots that a purge keeps; at least 3");
     static final Applied<Duration> SCRUB_INTERVAL =
             KEYS.own("scrub.interval", interval("").orNothing(), Duration.ofHours(6))
+                    .provedBy(START)
                     .means(
                             "the pause before each [check of the"
                                     + " files](recovery.md#damaged-files), in hours or with a unit;"
@@ -55,10 +59,12 @@ final class StorageKeys {
                             "scrub.bytesPerSecond",
                             wholeLong(64L << 10, Long.MAX_VALUE, "(bytes)"),
                             4_194_304L)
+                    .provedBy(START)
                     .means("the most that this check reads; at least 65536");
     static final Applied<Integer> SNAP_COUNT =
             KEYS.prefixed("snapCount", atLeast(0, ""), 100_000)
                     .live()
+                    .provedBy(START)
                     .means(
                             "a snapshot starts after half to all of this number of transactions. If"
                                 + " snapshots take long, the server waits between them so that they"
@@ -67,12 +73,15 @@ final class StorageKeys {
     static final Applied<Long> SNAP_SIZE =
             KEYS.prefixed("snapSizeLimitInKb", SIZE_LIMIT, 4_194_304L)
                     .live()
+                    .provedBy(START)
                     .means("the same limit by the size of the log, in KiB; 0 or less: no limit");
     static final Applied<Long> LOG_SIZE =
             KEYS.prefixed("txnLogSizeLimitInKb", SIZE_LIMIT, -1L)
+                    .provedBy(START)
                     .means("size at which a new log file begins, in KiB; 0 or less: no limit");
     static final Applied<Long> PREALLOCATE =
             KEYS.prefixed("preAllocSize", wholeLong(0, Integer.MAX_VALUE, "(KiB)"), 65_536L)
+                    .provedBy(START)
                     .means("size by which log files grow, in KiB; 0: as needed");
     static final Applied<Long> FSYNC_WARNING =
             KEYS.key(
@@ -82,10 +91,12 @@ final class StorageKeys {
                                     List.of()),
                             wholeLong(0, Integer.MAX_VALUE, "(ms)"),
                             1000L)
+                    .provedBy(START)
                     .means("a sync that takes longer is logged, in ms");
     static final Applied<Boolean> FORCE_SYNC =
             KEYS.prefixed("forceSync", exactlyYesOrNo(true, "syncs stay on"), true)
                     .with(LOWERS_PROTECTION)
+                    .provedBy(START)
                     .means(
                             "`no`: the log is not synced, and a power failure loses acknowledged"
                                     + " writes");
@@ -102,18 +113,22 @@ final class StorageKeys {
                                             Compression.SNAPPY),
                                     "gz, snappy, or nothing"),
                             Compression.NONE)
+                    .provedBy(START)
                     .means(
                             "`gz` or `snappy`, which unpacks a library into the temporary"
                                     + " directory, or into `-Dorg.xerial.snappy.tempdir`");
     static final Applied<Boolean> TRUST_EMPTY =
             KEYS.prefixed("snapshot.trust.empty", onlyTrue(), false)
                     .with(LOWERS_PROTECTION)
+                    .provedBy(START)
                     .means("the server starts from a log without any snapshot");
     static final Applied<Boolean> DIGEST =
             KEYS.prefixed("digest.enabled", onlyTrue(), true)
+                    .provedBy(START)
                     .means("transactions and snapshots contain a digest of the tree");
     static final Applied<Boolean> DATA_DIR_AUTOCREATE =
             KEYS.prefixed("datadir.autocreate", onlyTrue(), true)
+                    .provedBy(START)
                     .means("missing directories are created");
     static final Applied<Autocreate> DB_AUTOCREATE =
             KEYS.prefixed(
@@ -121,6 +136,7 @@ final class StorageKeys {
                             oneOf(Autocreate.values(), "true, false or agreed")
                                     .or(Autocreate.FALSE, "it is treated as false"),
                             Autocreate.TRUE)
+                    .provedBy(START)
                     .means(
                             "a server without data starts with an empty database; `false`: only if"
                                 + " `dataLogDir` has a file `initialize`; `agreed`: only when every"

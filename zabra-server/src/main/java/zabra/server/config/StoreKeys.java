@@ -25,21 +25,28 @@ record StoreKeys(
             KeyGroup group,
             String prefix,
             Function<String, Names> names,
+            Proof proof,
             String shownDefault,
             String meaning) {
         return new StoreKeys(
                 group.key(names.apply(prefix + "location"), Values.file(), null)
                         .with(PROTECTS)
                         .showsDefault(shownDefault)
+                        .provedBy(proof)
                         .means(meaning),
                 group.key(names.apply(prefix + "password"), Values.text(), "")
                         .with(PROTECTS)
                         .with(SECRET)
+                        .provedBy(proof)
                         .means(meaning),
                 group.key(names.apply(prefix + "passwordPath"), Values.file(), null)
                         .with(PROTECTS)
+                        .provedBy(proof)
                         .means(meaning),
-                group.key(names.apply(prefix + "type"), TYPES, null).with(PROTECTS).means(meaning));
+                group.key(names.apply(prefix + "type"), TYPES, null)
+                        .with(PROTECTS)
+                        .provedBy(proof)
+                        .means(meaning));
     }
 
     /** The configured store; empty without a location. */

@@ -22,6 +22,9 @@ final class TlsKeySet {
     private final KeyGroup group;
     private final String prefix;
 
+    /** Of the keys that a call to a member, or a comparison for the clients, covers. */
+    private final Proof proof;
+
     /** The certificate with its key. */
     final StoreKeys keys;
 
@@ -43,10 +46,12 @@ final class TlsKeySet {
 
     TlsKeySet(KeyGroup group, boolean quorum) {
         this.group = group;
+        proof = quorum ? Proof.MEMBERS : Proof.CLIENTS;
         prefix = quorum ? "ssl.quorum." : "ssl.";
         keys =
                 store(
                         "keyStore.",
+                        proof,
                         "none",
                         quorum
                                 ? "file with this server's certificate and key, as"
@@ -57,18 +62,22 @@ final class TlsKeySet {
         trusted =
                 store(
                         "trustStore.",
+                        proof,
                         "the authorities that Java trusts",
                         quorum
                                 ? "file with the authorities that sign the servers' certificates"
                                 : "file with the authorities that sign the clients' certificates");
+        // A call to a member does not show how this server treats the members that call it.
         serverTrusted =
                 store(
                         "server.trustStore.",
+                        quorum ? Proof.NONE : proof,
                         "the common trust store",
                         "separate trust store for incoming connections");
         clientAuth = declareClientAuth(quorum);
         protocol =
                 key("protocol", PROTOCOL, "TLSv1.3")
+                        .provedBy(proof)
                         .means(
                                 quorum
                                         ? "newest version of TLS"
@@ -76,10 +85,12 @@ final class TlsKeySet {
         protocols =
                 key("enabledProtocols", PROTOCOLS, List.of())
                         .showsDefault("that and the older safe one")
+                        .provedBy(proof)
                         .means("`TLSv1.3`, `TLSv1.2` or both");
         ciphers =
                 key("ciphersuites", CIPHERS, List.of())
                         .showsDefault("Java's choice")
+                        .provedBy(proof)
                         .means(
                                 "cipher suites, by Java's names; those that this Java does not have"
                                         + " are ignored");
@@ -87,17 +98,21 @@ final class TlsKeySet {
         callerNames = declareCallerNames(quorum);
         reverseLookup =
                 key("allowReverseDnsLookup", Values.onlyTrue(), quorum)
+                        .provedBy(Proof.START)
+                        .onlyTo(Direction.MORE)
                         .means(
                                 "the certificate may have the host name that DNS has for the"
                                         + " address");
         revocationList =
                 key("crl", Values.onlyTrue(), false)
+                        .provedBy(proof)
                         .means(
                                 (quorum ? "servers" : "clients")
                                         + "' certificates are checked against the revocation list"
                                         + " that they name");
         revocationService =
                 key("ocsp", Values.onlyTrue(), false)
+                        .provedBy(proof)
                         .means(
                                 quorum
                                         ? "servers' certificates are checked by the OCSP service"
@@ -109,6 +124,7 @@ final class TlsKeySet {
 
     private Applied<ClientAuth> declareClientAuth(boolean quorum) {
         return key("clientAuth", CLIENT_AUTH, ClientAuth.NEED)
+                .provedBy(quorum ? Proof.NONE : proof)
                 .means(
                         quorum
                                 ? "`need`: a server that connects must have a certificate;"
@@ -120,6 +136,7 @@ final class TlsKeySet {
 
     private Applied<Boolean> declareNames(boolean quorum) {
         return key("hostnameVerification", Values.onlyTrue(), true)
+                .provedBy(proof)
                 .means(
                         quorum
                                 ? "a server's certificate must have its host name. With"
@@ -131,6 +148,8 @@ final class TlsKeySet {
 
     private Applied<Boolean> declareCallerNames(boolean quorum) {
         return key("clientHostnameVerification", Values.onlyTrue(), quorum)
+                .provedBy(Proof.START)
+                .onlyTo(Direction.LESS)
                 .means(
                         quorum
                                 ? "this also applies to a server that connects: its"
@@ -141,8 +160,9 @@ final class TlsKeySet {
                                         + " this machine");
     }
 
-    private StoreKeys store(String kind, String shownDefault, String meaning) {
-        return StoreKeys.declare(group, prefix + kind, Names::prefixed, shownDefault, meaning);
+    private StoreKeys store(String kind, Proof proved, String shownDefault, String meaning) {
+        return StoreKeys.declare(
+                group, prefix + kind, Names::prefixed, proved, shownDefault, meaning);
     }
 
     private <T> KeyGroup.Draft<T> key(String name, Values<T> values, T fallback) {

@@ -1,6 +1,9 @@
 package zabra.server.config;
 
 import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+import static zabra.server.config.Proof.CLIENTS;
+import static zabra.server.config.Proof.MEMBERS;
+import static zabra.server.config.Proof.START;
 import static zabra.server.config.Values.atLeast;
 import static zabra.server.config.Values.bindAddress;
 import static zabra.server.config.Values.file;
@@ -25,6 +28,7 @@ final class TlsKeys {
             CLIENT_KEYS
                     .own("tls.certificate", file(), null)
                     .with(PROTECTS)
+                    .provedBy(MEMBERS, CLIENTS)
                     .means(
                             "PEM file with the server's certificate. Every port then uses TLS,"
                                 + " except `clientPort` if there is a `secureClientPort`. `ssl.…`"
@@ -34,12 +38,14 @@ final class TlsKeys {
                     .own("tls.key", file(), null)
                     .showsDefault("in that file, or beside it")
                     .with(PROTECTS)
+                    .provedBy(MEMBERS, CLIENTS)
                     .means("PEM file with the key of the certificate");
     static final Applied<Path> AUTHORITY =
             CLIENT_KEYS
                     .own("tls.authority", file(), null)
                     .showsDefault("required with `tls.certificate`")
                     .with(PROTECTS)
+                    .provedBy(MEMBERS, CLIENTS)
                     .means(
                             "PEM file with the authority that signs the certificates of servers and"
                                     + " clients");
@@ -51,6 +57,8 @@ final class TlsKeys {
             CLIENT_KEYS
                     .own("tls.boringSsl", trueOrFalse(), false)
                     .with(PROTECTS)
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
                     .means(
                             "the client ports use [BoringSSL](tls.md#cheaper-handshakes)"
                                     + " instead of the TLS of the JDK");
@@ -59,17 +67,20 @@ final class TlsKeys {
             CLIENT_KEYS
                     .plain("secureClientPort", port(), 0)
                     .with(PROTECTS)
+                    .provedBy(CLIENTS)
                     .means("port for clients with TLS; 0: none");
     static final Applied<String> ADDRESS =
             CLIENT_KEYS
                     .plain("secureClientPortAddress", bindAddress(), "")
                     .showsDefault("any")
                     .with(PROTECTS)
+                    .provedBy(CLIENTS)
                     .means("address of that port");
     static final Applied<Boolean> BOTH =
             CLIENT_KEYS
                     .prefixed("client.portUnification", onlyTrue(), false)
                     .live()
+                    .provedBy(CLIENTS)
                     .means("`clientPort` accepts connections with and without TLS");
     static final TlsKeySet OF_CLIENTS = new TlsKeySet(CLIENT_KEYS, false);
     static final Applied<String> SCHEME =
@@ -77,21 +88,26 @@ final class TlsKeys {
                     .prefixed("ssl.authProvider", text(), X509)
                     .showsDefault("x509")
                     .with(PROTECTS)
+                    .provedBy(START)
                     .means("no other value is possible");
     static final Applied<Integer> HANDSHAKES =
             CLIENT_KEYS
                     .prefixed("netty.server.outstandingHandshake.limit", atLeast(-1, ""), 250)
+                    .provedBy(START)
                     .means("TLS handshakes at the same time; 0 or less: no limit");
     static final Applied<String> SUPER_USER =
             CLIENT_KEYS
                     .prefixed("X509AuthenticationProvider.superUser", text(), "")
                     .live()
+                    .provedBy(START)
+                    .onlyTo(Direction.MORE)
                     .means("subject of the certificate of the super user");
     static final Applied<Boolean> SERVERS =
             QUORUM_KEYS
                     .plain("sslQuorum", onlyTrue(), false)
                     .with(PROTECTS)
                     .live()
+                    .provedBy(MEMBERS)
                     .means(
                             "servers use TLS for the connections between them. With"
                                     + " `tls.certificate` the default is `true`");
@@ -99,6 +115,7 @@ final class TlsKeys {
             QUORUM_KEYS
                     .plain("portUnification", onlyTrue(), false)
                     .live()
+                    .provedBy(MEMBERS, CLIENTS)
                     .means(
                             "this server also accepts other servers without TLS, while you change"
                                     + " the ensemble to TLS. So do its pages");
@@ -108,6 +125,7 @@ final class TlsKeys {
                     QUORUM_KEYS,
                     "ssl.quorum.client.keyStore.",
                     Names::prefixed,
+                    MEMBERS,
                     "the common key store",
                     "separate certificate for connections to other servers");
 
@@ -117,6 +135,7 @@ final class TlsKeys {
                     .prefixed("fips-mode", onlyTrue(), false)
                     .showsDefault("not set")
                     .with(PROTECTS)
+                    .provedBy(MEMBERS)
                     .means(
                             "`false`, if it is set: servers' names are checked. `true`: servers may"
                                     + " not use passwords");

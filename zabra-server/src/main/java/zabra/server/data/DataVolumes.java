@@ -1,9 +1,11 @@
 package zabra.server.data;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -20,6 +22,8 @@ import zabra.storage.StorageException;
 /** What a start needs of the file systems of its data: room, locks, and a sync of directories. */
 public final class DataVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(DataVolumes.class);
+
+    private static final long NEW_LOG_BYTES = 4L << 20;
 
     private DataVolumes() {}
 
@@ -48,6 +52,33 @@ public final class DataVolumes {
                 }
             }
         }
+    }
+
+    /**
+     * Why a start could not write its snapshot, or begin its log. A log file is sparse, so it needs
+     * room only for its first transactions.
+     *
+     * @return completes "Only "; empty if the volumes have room
+     */
+    public static Optional<String> lackOfRoom(DataDirs dirs, long snapshotBytes) {
+        return lackOfRoom(dirs.snapshotFiles(), snapshotBytes + NEW_LOG_BYTES)
+                .or(() -> lackOfRoom(dirs.logFiles(), NEW_LOG_BYTES));
+    }
+
+    /** The same for one directory, and any number of bytes. */
+    public static Optional<String> lackOfRoom(Path directory, long neededBytes) {
+        // A File reads no table of mounts. It has a total of 0 after an error.
+        File volume = new File(directory.toString());
+        long free = volume.getUsableSpace();
+        return free >= neededBytes || volume.getTotalSpace() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        (free >> 20)
+                                + " MB are free in "
+                                + directory
+                                + "; a new snapshot and a new log take up to "
+                                + (neededBytes >> 20)
+                                + " MB. Make room");
     }
 
     private static boolean isFull(Path directory) {

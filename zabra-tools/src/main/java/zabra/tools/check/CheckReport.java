@@ -3,9 +3,13 @@ package zabra.tools.check;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
@@ -65,9 +69,13 @@ public final class CheckReport {
         }
     }
 
+    boolean hasBlockers() {
+        return !ids(Severity.BLOCKER).isEmpty();
+    }
+
     /** Whether the only obstacles are answers that may still come. */
     boolean awaitsAnswers() {
-        return ids(Severity.BLOCKER).isEmpty()
+        return !hasBlockers()
                 && Set.of(FindingKind.ENSEMBLE_FAILOVER_UNKNOWN.id(), FindingKind.SERVER_LATE.id())
                         .containsAll(ids(Severity.UNKNOWN));
     }
@@ -91,22 +99,32 @@ public final class CheckReport {
 
     /** Whether no finding is blocking or unknown. */
     public boolean passed() {
-        return ids(Severity.BLOCKER).isEmpty() && ids(Severity.UNKNOWN).isEmpty();
+        return !hasBlockers() && ids(Severity.UNKNOWN).isEmpty();
     }
 
     private List<String> ids(Severity severity) {
         return all.stream().filter(each -> each.severity() == severity).map(Finding::id).toList();
     }
 
+    /** The lines in the order of their headings. Equal problems share one line and one heading. */
+    private List<Finding> printed() {
+        Map<Finding, Set<String>> subjects = new LinkedHashMap<>();
+        for (Finding one : all.stream().filter(this::isPrinted).toList()) {
+            Finding same = one.severity() == Severity.OK ? one : one.about("").of(List.of());
+            subjects.computeIfAbsent(same, _ -> new LinkedHashSet<>()).add(one.about());
+        }
+        List<Finding> lines = new ArrayList<>();
+        subjects.forEach((same, some) -> lines.add(same.about(String.join(", ", some))));
+        List<String> headings =
+                Stream.concat(all.stream(), lines.stream()).map(Finding::about).distinct().toList();
+        lines.sort(Comparator.comparingInt(one -> headings.indexOf(one.about())));
+        return lines;
+    }
+
     /** Prints the findings under a heading for each file, directory or server. */
     public void print(PrintWriter out) {
         String about = "";
-        List<String> headings = all.stream().map(Finding::about).distinct().toList();
-        for (Finding finding :
-                all.stream()
-                        .filter(this::isPrinted)
-                        .sorted(Comparator.comparingInt(one -> headings.indexOf(one.about())))
-                        .toList()) {
+        for (Finding finding : printed()) {
             if (!finding.about().equals(about)) {
                 about = finding.about();
                 out.println(about);

@@ -20,6 +20,7 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.server.PeerLimits;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.DataVolumes;
 import zabra.server.data.HiddenProcesses;
 import zabra.server.data.MissingLog;
 import zabra.server.data.OwnerProcess;
@@ -392,25 +393,19 @@ final class DirectoryCheck {
         config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
     }
 
-    /** A server that starts writes a snapshot, and allocates a log. */
-    private void space(long snapshotBytes) throws IOException {
+    /** It blocks if a start lacks room, as the status does. It warns if a whole log lacks room. */
+    private void space(long snapshotBytes) {
         long logBytes =
                 config.map(known -> known.storage().log().preallocateBytes()).orElse(64L << 20);
-        long needed = 2 * snapshotBytes + logBytes;
-        for (Path directory : new LinkedHashSet<>(List.of(dirs.snapshotFiles(), dirs.logFiles()))) {
-            long free = Files.getFileStore(directory).getUsableSpace();
-            if (free < needed) {
-                report.add(
+        long soon = 2 * snapshotBytes + logBytes;
+        Optional<String> now = DataVolumes.lackOfRoom(dirs, snapshotBytes);
+        now.or(() -> DataVolumes.lackOfRoom(dirs.snapshotFiles(), soon))
+                .or(() -> DataVolumes.lackOfRoom(dirs.logFiles(), soon))
+                .map(lack ->
                         FindingKind.DATA_SPACE.found(
-                                "Only "
-                                        + (free >> 20)
-                                        + " MB are free in "
-                                        + directory
-                                        + "; a new snapshot and a new log take up to "
-                                        + (needed >> 20)
-                                        + " MB."));
-            }
-        }
+                                "Only " + lack + ".", "A server whose disk is full ends."))
+                .ifPresent(
+                        found -> report.add(now.isPresent() ? found : found.as(Severity.WARNING)));
     }
 
     /** This command runs with the heap of a server. */

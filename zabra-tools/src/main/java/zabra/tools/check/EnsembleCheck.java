@@ -67,7 +67,7 @@ final class EnsembleCheck {
             reportNoneServing();
             configured.ifPresent(this::weakPoints);
         } else {
-            inspect(servingServers());
+            inspect(servingServers(), judge);
         }
         Map<Long, String> headings = new HashMap<>();
         servers.forEach(probe ->
@@ -83,14 +83,15 @@ final class EnsembleCheck {
 
     /**
      * The unknown findings that are only warnings in released procedures. A rolling update changes
-     * the files of all servers, and then checks each server on its own machine. A migration checks
-     * beside ZooKeeper, which cannot ask the other members.
+     * the files of all servers, and then checks each server on its own machine, where only the
+     * changes of that server count. A migration checks beside ZooKeeper, which cannot ask the other
+     * members.
      */
     private Set<String> notes(Judge judge) {
         Set<String> ids = new TreeSet<>();
         Optional<ServerProbe> own =
                 servers.stream().filter(one -> one.target().isOwn()).findFirst();
-        if (allMustServe || own.isPresent()) {
+        if ((allMustServe || own.isPresent()) && !ownHasFound(judge, FindingKind.RESTART_UNKNOWN)) {
             ids.add(FindingKind.RESTART_UNKNOWN.id());
         }
         if (own.filter(one -> one.status().isZooKeeper()).isPresent()
@@ -101,7 +102,21 @@ final class EnsembleCheck {
         return ids;
     }
 
-    private void inspect(List<ServerProbe> serving) {
+    /** Whether the server of the checked file serves, proves its changes, and has this finding. */
+    private boolean ownHasFound(Judge judge, FindingKind kind) {
+        List<String> own =
+                servers.stream()
+                        .filter(one -> one.target().isOwn())
+                        .map(one -> one.status().address())
+                        .toList();
+        return judge.servers().stream()
+                .filter(one ->
+                        own.contains(one.address()) && one.mode() != MemberStatus.Mode.SEARCHING)
+                .flatMap(one -> one.facts().stream())
+                .anyMatch(facts -> facts.provesChanges() && facts.hasFound(kind));
+    }
+
+    private void inspect(List<ServerProbe> serving, Judge judge) {
         if (serving.stream().anyMatch(ServerProbe::hasLimits)) {
             AdministratorCheck.foundLimits(report);
         }
@@ -117,7 +132,7 @@ final class EnsembleCheck {
             return;
         }
         identities(serving);
-        configured.or(() -> known).ifPresent(all -> members(all, serving));
+        configured.or(() -> known).ifPresent(all -> members(all, serving, judge));
         leader(serving).ifPresent(this::copies);
         versions(serving);
     }
@@ -277,7 +292,7 @@ final class EnsembleCheck {
     }
 
     /** Checks that the servers agree on the members, and that all were asked. */
-    private void members(Membership members, List<ServerProbe> serving) {
+    private void members(Membership members, List<ServerProbe> serving, Judge judge) {
         size = members.members().size();
         weakPoints(members);
         // The judge has compared the servers with each other, but does not know the checked file.
@@ -285,6 +300,7 @@ final class EnsembleCheck {
                 .flatMap(one -> one.membership().stream())
                 .findFirst()
                 .filter(theirs -> !theirs.hasSameMembers(members))
+                .filter(_ -> !ownHasFound(judge, FindingKind.ENSEMBLE_MEMBERS_DIFFER))
                 .ifPresent(theirs ->
                         report.blockerUnlessAccepted(
                                 FindingKind.ENSEMBLE_MEMBERS_DIFFER.found(

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import zabra.admin.findings.FindingKind;
+import zabra.admin.reports.NextFlags;
 import zabra.admin.verdict.Tolerance;
 import zabra.peer.access.TreeRules;
 import zabra.protocol.Zxid;
@@ -17,6 +18,7 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.serving.start.ProcessFlags;
 import zabra.storage.StorageException;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
@@ -77,6 +79,8 @@ public final class Preflight {
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
     public CheckReport checkConfig(
             Path file, List<String> overrides, boolean offline, ServerLog log) {
+        // The script has just read the environment files, and the data may take a minute.
+        NextFlags flags = ProcessFlags.ofThisProcess(Optional.of(file));
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
         if (loaded.isPresent()) {
             DataDirs dirs = loaded.get().config().dirs();
@@ -110,6 +114,9 @@ public final class Preflight {
                         .ifPresent(report.about("the ensemble")::add);
             } else {
                 DataLocation own = new DataLocation(dirs.data(), null);
+                if (!report.hasBlockers()) {
+                    LocalTarget.ifRunning(own).ifPresent(server -> server.noteFlags(flags));
+                }
                 ask(
                         servers,
                         Optional.of(config),

@@ -92,7 +92,7 @@ final class StartCheck {
             return;
         }
         String nobody = "SASL is configured, but no client can log in by it.";
-        if (auth.enforceEnabled() && auth.enforceSchemes().stream().allMatch("sasl"::equals)) {
+        if (logins.admitsNobody(auth)) {
             report.add(
                     FindingKind.LOGIN_IMPOSSIBLE.found(
                             nobody + " So the server refuses all clients."));

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Call;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.NextFlags;
 import zabra.admin.survey.Survey;
 import zabra.client.ConnectString;
 import zabra.network.client.LocalSocket;
@@ -142,6 +144,18 @@ public final class LocalTarget {
                 "the server refuses the connection at "
                         + socket
                         + ", and its log says why. Run this as its user, in its container");
+    }
+
+    /** Tells the server the flags of its next start. A server that misses them says so itself. */
+    public void noteFlags(NextFlags flags) {
+        try (LocalRoute route = new LocalRoute(this, Call.LOOK_MILLIS)) {
+            route.greet();
+            if (!route.needsSession()) {
+                var _ = route.call(Operations.NOTE_FLAGS.with(flags));
+            }
+        } catch (AdminException e) {
+            // Releases before 0.8.0 lack the operation.
+        }
     }
 
     /** The server's answer to a four-letter word. */

@@ -278,7 +278,7 @@ public final class ServerProbe {
                     .run(Call.LOOK_MILLIS, client -> read(client, purpose));
         } catch (AdminException e) {
             // The server may require a login, or lack the znode. The values stay empty.
-            loginError = e.kind() == AdminException.Kind.NO_LOGIN ? e.getMessage() : "";
+            noteLogin(e, sessions);
         }
         return this;
     }
@@ -293,8 +293,15 @@ public final class ServerProbe {
                     System.currentTimeMillis());
             return true;
         } catch (AdminException e) {
-            loginError = e.kind() == AdminException.Kind.NO_LOGIN ? e.getMessage() : "";
+            noteLogin(e, sessions);
             return e.kind() != AdminException.Kind.NOT_ALLOWED;
+        }
+    }
+
+    private void noteLogin(AdminException failure, SessionPool sessions) {
+        loginError = failure.kind() == AdminException.Kind.NO_LOGIN ? failure.getMessage() : "";
+        if (!loginError.isEmpty() && hidesFacts() && sessions.hasLogin()) {
+            obstacle = Obstacle.LOGIN_REFUSED;
         }
     }
 

@@ -72,4 +72,9 @@ final class SessionPool implements AutoCloseable {
                     return each;
                 });
     }
+
+    /** Whether the sessions give a password or a Kerberos ticket. */
+    boolean hasLogin() {
+        return endpoints.connector().hasLogin();
+    }
 }

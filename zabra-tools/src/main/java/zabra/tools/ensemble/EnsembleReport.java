@@ -18,9 +18,11 @@ public final class EnsembleReport {
 
     private final Assessment verdict;
     private final EnsembleStatus status;
+    private final boolean survivesOneFailure;
 
     public EnsembleReport(EnsembleStatus asked) {
         Judge judge = Judge.of(asked);
+        survivesOneFailure = judge.survivesOneFailure();
         verdict = Assessment.of(judge, Set.of());
         status =
                 new EnsembleStatus(
@@ -67,7 +69,7 @@ public final class EnsembleReport {
                 .put("version", Long.toHexString(status.membership().version()))
                 // A follower shows that there is a leader. Released scripts rely on that.
                 .put("quorum", verdict.quorum() || status.hasUnseenLeader())
-                .put("survivesOneFailure", verdict.mayFail().orElse(0) > 0)
+                .put("survivesOneFailure", survivesOneFailure)
                 .put("servers", status.servers().stream().map(this::json))
                 .put("unseen", status.unseen())
                 .put("outlook", EnsembleMessages.outlook(status, verdict));

@@ -193,7 +193,8 @@ final class GeneratedEnsemble {
                                 ServerFacts.Connections.of(
                                         Map.of(InetAddress.getLoopbackAddress(), connections),
                                         1000,
-                                        60))),
+                                        60)),
+                        Optional.of(true)),
                 List.of(ServerFacts.OwnFinding.of(own.found("Planted."))),
                 true,
                 List.of());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.admin.findings.FindingKind;
@@ -17,6 +18,8 @@ import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.MemberStatus.Mode;
 import zabra.admin.survey.MemberStatus.Obstacle;
 import zabra.admin.verdict.Assessment;
+import zabra.admin.verdict.Findings;
+import zabra.admin.verdict.Judge;
 
 /**
  * Hides and delays the facts of generated ensembles. Less evidence must never give a better answer.
@@ -69,6 +72,52 @@ final class MissingEvidenceTest {
         assertThat(decisive)
                 .as("the losses that have taken a yes away")
                 .containsExactly(Loss.values());
+    }
+
+    @Test
+    void aHealthyEnsembleThatHidesItsFactsSurvivesOneFailureButGetsNoYes() {
+        GeneratedEnsemble ensemble =
+                IntStream.range(0, SEEDS)
+                        .mapToObj(GeneratedEnsemble::new)
+                        .filter(one ->
+                                Judge.of(Optional.of(one.members), one.answers())
+                                                .survivesOneFailure()
+                                        && one.answers().stream()
+                                                .allMatch(server ->
+                                                        server.isReachable()
+                                                                && server.facts().isPresent()))
+                        .findFirst()
+                        .orElseThrow();
+        List<MemberStatus> answers = new ArrayList<>(ensemble.answers());
+        answers.replaceAll(server -> lose(server, Loss.HIDDEN).with(Obstacle.LOGIN_REFUSED));
+        Judge hidden = Judge.of(Optional.of(ensemble.members), answers);
+
+        assertThat(hidden.survivesOneFailure()).isTrue();
+        assertThat(yeses(Assessment.of(hidden, Set.of()))).isEmpty();
+        assertThat(hidden.findings())
+                .anyMatch(found -> found.text().startsWith("It has refused the login"));
+
+        answers.set(0, answers.getFirst().with(Obstacle.LATE));
+        assertThat(Judge.of(Optional.of(ensemble.members), answers).survivesOneFailure()).isFalse();
+    }
+
+    @Test
+    void aServerThatHasNotReadItsDiskHasNoOkLineForItsDisk() {
+        GeneratedEnsemble ensemble = new GeneratedEnsemble(0);
+        MemberStatus server =
+                ensemble.answers().stream()
+                        .filter(one -> one.facts().isPresent())
+                        .findFirst()
+                        .orElseThrow();
+        List<OwnFinding> fine = List.of(OwnFinding.of(FindingKind.CAPACITY.fine("Planted.")));
+        for (boolean complete : List.of(true, false)) {
+            MemberStatus told =
+                    with(server, changed(server.facts().orElseThrow(), List.of(), fine, complete));
+            assertThat(
+                            Findings.ofItself(told).stream()
+                                    .anyMatch(found -> found.is(FindingKind.CAPACITY)))
+                    .isEqualTo(complete);
+        }
     }
 
     private void compare(Assessment before, Assessment after, Loss loss, String name) {
@@ -152,7 +201,8 @@ final class MissingEvidenceTest {
                         old.followers(),
                         old.logWaitMillis(),
                         old.ownLine(),
-                        old.connections()),
+                        old.connections(),
+                        old.provesChanges()),
                 findings,
                 complete,
                 facts.accepted());

@@ -13,7 +13,7 @@ import java.util.List;
 record HiddenFault(String name, String finding, String words, String plant, String cure) {
     static final String LINK = "ensemble-link";
     static final String FAILS = "restart-fails";
-    static final String DIFFERS = "restart-differs";
+    static final String DIFFERS = "ensemble-members-differ";
     static final String UNKNOWN = "restart-unknown";
     static final String DISK = "server-disk-fails";
     static final String STORE = "backup-unrestorable";
@@ -77,7 +77,7 @@ record HiddenFault(String name, String finding, String words, String plant, Stri
                     damage("trust store is empty", "trust.pem", "truncate -s 0"),
                     edit("JAAS file has a typing error", FAILS, "jaas.conf", "jaas.conf", "s/};//"),
                     damage("JAAS file is deleted", "jaas.conf", "rm"),
-                    edit("password has changed", DIFFERS, "logins", "jaas.conf", "s/two/three/"),
+                    edit("password has changed", FAILS, "logins", "jaas.conf", "s/two/three/"),
                     edit(
                             "own password is wrong",
                             FAILS,
@@ -89,7 +89,7 @@ record HiddenFault(String name, String finding, String words, String plant, Stri
                     damage("zoo.cfg is deleted", "zoo.cfg", "rm"),
                     setting("dataDir has changed", FAILS, "dataDir|myid", "s/^dataDir=.*/&2/"),
                     setting("dataLogDir is left out", FAILS, "dataLogDir", "/^dataLogDir/d"),
-                    setting("quorum TLS is switched off", DIFFERS, "sslQuorum", "/^sslQuorum/d"),
+                    setting("quorum TLS is switched off", FAILS, "sslQuorum", "/^sslQuorum/d"),
                     setting("server line is missing", DIFFERS, "server lines", "/^server.$PEER/d"),
                     setting(
                             "new port is taken",

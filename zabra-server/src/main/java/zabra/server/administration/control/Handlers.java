@@ -37,6 +37,7 @@ import zabra.server.selfcheck.capacity.CapacityMonitor;
 import zabra.server.selfcheck.capacity.CapacityReport;
 import zabra.server.selfcheck.capacity.ChildPages;
 import zabra.server.selfcheck.checklist.OwnFacts;
+import zabra.server.selfcheck.forecast.Forecast;
 import zabra.server.selfcheck.metrics.ChartSamples;
 import zabra.server.telemetry.events.MoveMessages;
 import zabra.server.telemetry.events.Timeline;
@@ -122,7 +123,13 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
         bindWithTree(Operations.ACCESS_CHILDREN, (path, _) -> access.children(path));
     }
 
-    public void bindReload(Reloader reloader) {
+    public void bindReload(Reloader reloader, Forecast forecast) {
+        dispatcher.bind(
+                Operations.NOTE_FLAGS,
+                (flags, _) -> {
+                    forecast.noteFlags(flags);
+                    return Reports.NONE;
+                });
         dispatcher.bind(
                 Operations.CHECK_RELOAD,
                 (_, caller) ->

@@ -36,6 +36,7 @@ public record Rights(
                     hasRequiredLogin(caller)
                             && administrators.test(caller.identities())
                             && (config.get().monitor().localAccess() || !caller.isLocalUser());
+            case SERVER_USER -> caller.isLocalUser() && config.get().monitor().localAccess();
         };
     }
 

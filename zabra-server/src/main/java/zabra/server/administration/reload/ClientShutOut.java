@@ -32,8 +32,8 @@ public record ClientShutOut(
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Work.BACKGROUND);
 
-    /** One line for each address that {@code after} refuses and {@code before} admits. */
-    List<String> list(ServerConfig before, ServerConfig after) {
+    /** The connected and the recent clients, each with what it has done. */
+    Map<Client, String> seen() {
         Map<Client, String> seen = new HashMap<>();
         listener.recent()
                 .ages()
@@ -45,10 +45,14 @@ public record ClientShutOut(
                         seen.put(
                                 client,
                                 count == 1 ? "has 1 session" : "has " + count + " sessions"));
+        return seen;
+    }
+
+    /** One line for each address that {@code after} refuses and {@code before} admits. */
+    List<String> list(ServerConfig before, ServerConfig after) {
         Set<String> lines = new TreeSet<>();
-        seen.forEach((client, use) ->
-                lack(client, after)
-                        .filter(_ -> lack(client, before).isEmpty())
+        seen().forEach((client, use) ->
+                newLack(client, before, after)
                         .ifPresent(what -> lines.add(line(client, use, what))));
         if (before.tls().pages().takesPlain() && !after.tls().pages().takesPlain()) {
             pages.plainReaders()
@@ -82,8 +86,14 @@ public record ClientShutOut(
         return client.host() + " " + use + " without " + lack + ", and will be refused.";
     }
 
+    /** What the client lacks with {@code after}, if {@code before} admits the client. */
+    static Optional<String> newLack(Client client, ServerConfig before, ServerConfig after) {
+        return lack(client, after).filter(_ -> lack(client, before).isEmpty());
+    }
+
     static Optional<String> lack(Client client, ServerConfig config) {
-        if (!client.secure() && !config.tls().clientPort().takesPlain()) {
+        if (!client.secure()
+                && !(config.clientPort().isListening() && config.tls().clientPort().takesPlain())) {
             return Optional.of("TLS");
         }
         AuthConfig auth = config.auth();

@@ -10,6 +10,7 @@ import zabra.server.config.ServerConfig;
  */
 record LinkModes(
         boolean usesTls,
+        boolean takesTls,
         boolean requiresTls,
         boolean logsIn,
         boolean requiresLogin,
@@ -20,6 +21,7 @@ record LinkModes(
         Optional<QuorumSaslOptions> sasl = config.ensemble().flatMap(own -> own.ports().sasl());
         return new LinkModes(
                 tls.filter(QuorumTlsOptions::calls).isPresent(),
+                tls.filter(modes -> modes.accepts().takesTls()).isPresent(),
                 tls.filter(modes -> !modes.accepts().takesPlain()).isPresent(),
                 sasl.filter(QuorumSaslOptions::proves).isPresent(),
                 sasl.filter(QuorumSaslOptions::demands).isPresent(),

@@ -9,10 +9,18 @@ import zabra.server.serving.start.StartInputs;
 /**
  * What a change of this server newly needs from each other member.
  *
+ * @param plainText whether this server will have no certificate any more
+ * @param noLogin whether this server will have no logins any more
  * @param droppedUsers logins that this server will refuse; the empty name stands for Kerberos
  * @param receivedBytes the length of a transaction; 0 if that length does not grow
  */
-record MemberNeeds(boolean tls, boolean login, Set<String> droppedUsers, long receivedBytes) {
+record MemberNeeds(
+        boolean tls,
+        boolean login,
+        boolean plainText,
+        boolean noLogin,
+        Set<String> droppedUsers,
+        long receivedBytes) {
 
     /**
      * @param ownBytesMax the longest transaction that this server's memory allows
@@ -28,15 +36,17 @@ record MemberNeeds(boolean tls, boolean login, Set<String> droppedUsers, long re
         return new MemberNeeds(
                 next.requiresTls() && !old.requiresTls(),
                 next.requiresLogin() && !old.requiresLogin(),
+                old.takesTls() && !next.takesTls(),
+                before.logins().servers().isPresent() && after.logins().servers().isEmpty(),
                 after.logins()
                         .servers()
-                        .map(own -> own.dropsUsersOf(before.logins().servers().orElseThrow()))
+                        .flatMap(own -> before.logins().servers().map(own::dropsUsersOf))
                         .orElse(Set.of()),
                 grows ? Math.min(bytes, ownBytesMax) : 0);
     }
 
     boolean any() {
-        return tls || login || !droppedUsers.isEmpty() || receivedBytes > 0;
+        return tls || login || plainText || noLogin || !droppedUsers.isEmpty() || receivedBytes > 0;
     }
 
     Optional<String> obstacle(Answer<Reload.Proof> answer) {
@@ -63,6 +73,14 @@ record MemberNeeds(boolean tls, boolean login, Set<String> droppedUsers, long re
             return Optional.of(
                     "does not log in yet. First reload quorum.auth.learnerRequireSasl=true on every"
                             + " server.");
+        }
+        if (plainText && proof.tls()) {
+            return Optional.of(
+                    "still connects with TLS. First set sslQuorum=false on every server.");
+        }
+        if (noLogin && proof.user().isPresent()) {
+            return Optional.of(
+                    "still logs in. First remove quorum.auth.learnerRequireSasl on every server.");
         }
         if (proof.user().filter(droppedUsers::contains).isPresent()) {
             return Optional.of(

@@ -15,6 +15,7 @@ import zabra.admin.survey.Answer;
 import zabra.admin.survey.ReportSource;
 import zabra.admin.survey.Survey;
 import zabra.network.sasl.QuorumLogins;
+import zabra.network.tls.TlsContext;
 import zabra.peer.Peer;
 import zabra.server.serving.ensemble.EnsembleMember;
 import zabra.server.serving.start.PresentSettings;
@@ -28,6 +29,8 @@ import zabra.server.telemetry.status.QuorumStatus;
  * Thread-safe.
  */
 public final class MemberProofs {
+    static final String NO_ANSWER = "no answer";
+
     private static final int PROBE_SECONDS = 4;
     private static final int REJOIN_SECONDS = 5;
 
@@ -86,7 +89,33 @@ public final class MemberProofs {
         return status.learners().stream().map(LearnerStatus::sid).toList();
     }
 
-    private String probe(long sid, StartInputs settings) {
+    Set<Long> others() {
+        Set<Long> others = new TreeSet<>(status.membership().members().keySet());
+        others.remove(status.self().sid());
+        return others;
+    }
+
+    MemberNeeds needs(StartInputs before, StartInputs after) {
+        return MemberNeeds.of(before, after, receivedBytesMax());
+    }
+
+    /** Makes the member open a new connection to this server. */
+    Answer<Reload.Proof> ask(long sid) {
+        return members.ask(sid, Operations.PROVE_LINK.with(status.self().sid()));
+    }
+
+    /** Probes the member with other certificates than the server has loaded. */
+    String probe(long sid, TlsContext files, StartInputs settings) {
+        return await(
+                member.probe(
+                        sid,
+                        files,
+                        settings.config().ensemble().orElseThrow().ports().tls().orElseThrow(),
+                        settings.logins().servers()));
+    }
+
+    /** Opens a new connection to both ports of the member. Returns the problem, or nothing. */
+    String probe(long sid, StartInputs settings) {
         return await(
                 member.probe(
                         sid,
@@ -95,7 +124,7 @@ public final class MemberProofs {
     }
 
     static String await(CompletableFuture<String> probe) {
-        return probe.completeOnTimeout("no answer", PROBE_SECONDS, TimeUnit.SECONDS).join();
+        return probe.completeOnTimeout(NO_ANSWER, PROBE_SECONDS, TimeUnit.SECONDS).join();
     }
 
     private static boolean connectsDifferently(StartInputs before, StartInputs after) {
@@ -109,8 +138,7 @@ public final class MemberProofs {
     /** What the members have not proved. Call {@link #end} when the change is made or given up. */
     List<String> obstacles(StartInputs before, StartInputs after) {
         long own = status.self().sid();
-        Set<Long> others = new TreeSet<>(status.membership().members().keySet());
-        others.remove(own);
+        Set<Long> others = others();
         List<String> found = new ArrayList<>();
         changing = connectsDifferently(before, after);
         if (changing) {
@@ -132,12 +160,10 @@ public final class MemberProofs {
             Survey.askAll(others, this::unprovedAddress)
                     .forEach(problem -> problem.ifPresent(found::add));
         }
-        MemberNeeds needs = MemberNeeds.of(before, after, receivedBytesMax());
+        MemberNeeds needs = needs(before, after);
         if (found.isEmpty() && needs.any()) {
             Set<Long> outsiders = new TreeSet<>(learners());
-            for (Answer<Reload.Proof> answer :
-                    Survey.askAll(
-                            others, sid -> members.ask(sid, Operations.PROVE_LINK.with(own)))) {
+            for (Answer<Reload.Proof> answer : Survey.askAll(others, this::ask)) {
                 needs.obstacle(answer).ifPresent(found::add);
                 answer.report().ifPresent(proof -> outsiders.addAll(proof.learners()));
             }
@@ -155,14 +181,14 @@ public final class MemberProofs {
         return found;
     }
 
-    private static boolean admitsFewer(StartInputs before, StartInputs after) {
+    static boolean admitsFewer(StartInputs before, StartInputs after) {
         return LinkModes.of(after.config()).listedOnly()
                 && !LinkModes.of(before.config()).listedOnly();
     }
 
     /** The question makes the member connect, also a member that is too old to answer. */
-    private Optional<String> unprovedAddress(long sid) {
-        var _ = members.ask(sid, Operations.PROVE_LINK.with(status.self().sid()));
+    Optional<String> unprovedAddress(long sid) {
+        var _ = ask(sid);
         return member.hasSeenAddressOf(sid).completeOnTimeout(false, 1, TimeUnit.SECONDS).join()
                 ? Optional.empty()
                 : Optional.of(

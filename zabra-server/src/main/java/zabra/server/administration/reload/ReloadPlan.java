@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import zabra.admin.reports.KeyChange;
-import zabra.network.sasl.SaslServers;
 import zabra.server.config.ConfigChange;
 import zabra.server.config.ConfigException;
 import zabra.server.config.LoadedConfig;
@@ -16,7 +15,6 @@ import zabra.server.config.StartFiles;
 import zabra.server.selfcheck.forecast.NextStart;
 import zabra.server.serving.ports.ServerLogins;
 import zabra.server.serving.start.StartInputs;
-import zabra.tree.acl.SaslAuthProvider;
 
 /** What a server's files would change. To make a plan changes nothing, and asks no other member. */
 record ReloadPlan(
@@ -47,9 +45,7 @@ record ReloadPlan(
         ServerLogins logins = present.logins().readAgain(present.config(), next);
         StartFiles.changed(present.logins().files(), logins.files())
                 .forEach(file -> changes.add(KeyChange.applied("the logins in " + file)));
-        if (next.auth().enforceEnabled()
-                && next.auth().enforceSchemes().stream().allMatch(SaslAuthProvider.SCHEME::equals)
-                && logins.clients().filter(SaslServers::hasUsers).isEmpty()) {
+        if (logins.admitsNobody(next.auth())) {
             throw new IOException(
                     "The file requires a SASL login, but the server has no users, so no client"
                             + " could connect.");

@@ -189,7 +189,8 @@ public final class OwnFacts {
                         forecast.followers(),
                         Optional.of(logWaitMillis()),
                         config.get().ensemble().map(own -> own.self().toString()).orElse(""),
-                        Optional.of(open)),
+                        Optional.of(open),
+                        Optional.of(true)),
                 found.stream().map(OwnFinding::of).toList(),
                 seen.isPresent() && ofTree.isPresent(),
                 config.get().monitor().accepted().stream()

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
+import zabra.admin.reports.NextFlags;
 import zabra.admin.reports.ServerFacts;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.Peer;
@@ -36,6 +37,9 @@ public final class Forecast implements AutoCloseable {
     private static final long BAD_MILLIS = 10_000;
 
     private static final long CLOSE_MILLIS = 500;
+
+    /** Two such waits are shorter than the wait of the check. */
+    private static final long FLAGS_MILLIS = 8_000;
 
     private final PeriodicTask timer = new PeriodicTask("zabra-forecast");
     private final NextStart nextStart;
@@ -110,6 +114,18 @@ public final class Forecast implements AutoCloseable {
         restart.forget();
     }
 
+    /**
+     * Takes the flags that a check has tried, and tests the restart with them before it returns.
+     */
+    public void noteFlags(NextFlags flags) {
+        if (nextStart.note(flags)) {
+            // A test that is running has begun without these flags.
+            restart.await(FLAGS_MILLIS);
+            restart.forget();
+            var _ = restart.within(FLAGS_MILLIS).join();
+        }
+    }
+
     /** Renews the evidence that needs no write, for somebody who asks now. */
     public void refresh(long timeoutMillis) {
         CompletableFuture<?> checked = restart.within(timeoutMillis);
@@ -141,9 +157,11 @@ public final class Forecast implements AutoCloseable {
 
     /** The findings about the next restart, the disks and the other members. It does not wait. */
     public List<Finding> findings() {
+        boolean outdated = nextStart.isCallingMembers() && restart.runningMillis() > 0;
         List<Finding> found =
                 new ArrayList<>(
                         restart.last(ServerFacts.EVIDENCE_MILLIS_MAX)
+                                .filter(_ -> !outdated)
                                 .orElseGet(() ->
                                         List.of(
                                                 FindingKind.SERVER_LATE.found(

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.KeyChange;
+import zabra.admin.reports.NextFlags;
 import zabra.admin.verdict.Findings;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -26,14 +28,17 @@ import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
+import zabra.server.config.Proof;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
+import zabra.server.data.DataVolumes;
 import zabra.server.data.ServerStorage;
 import zabra.server.run.StartException;
 import zabra.server.serving.ports.ServerLogins;
 import zabra.server.serving.start.JvmFiles;
 import zabra.server.serving.start.NeededPort;
 import zabra.server.serving.start.PresentSettings;
+import zabra.server.serving.start.StartInputs;
 import zabra.server.serving.start.StartTrial;
 import zabra.server.serving.start.StartTrial.Step;
 import zabra.server.telemetry.status.ServerStatus;
@@ -53,6 +58,11 @@ public final class NextStart {
     /** The server may replace a file during an attempt. */
     private static final int ATTEMPTS = 3;
 
+    private static final String CHECK_THERE =
+            "Run zabra check zoo.cfg on its machine, as the server's user. That check tries the"
+                    + " next process. Without local access, add --accept=restart-unknown. If nobody"
+                    + " meant the change, take it back.";
+
     private static final long LOGIN_RETRY_MILLIS = 3_600_000;
 
     private final PresentSettings present;
@@ -63,28 +73,31 @@ public final class NextStart {
     private final ServerStatus status;
     private final ServerStorage storage;
     private final Certificates certificates;
+    private final ChangeProofs proofs;
 
     private final Optional<ConfigSource> source;
 
     // As the start has found them.
     private final List<Optional<Object>> directories;
-    private final Map<Path, String> environment;
+    private final NextProcess process;
 
-    private final List<Path> program;
     private final List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
 
     /** A failed login may lock an account, so the same files and keys are seldom tried again. */
     private List<Object> triedLogins;
 
     private long triedMillis;
+    private ServerLogins nextLogins;
     private Optional<IOException> loginFailure = Optional.empty();
 
     public NextStart(
             PresentSettings present,
             ServerStatus status,
             ServerStorage storage,
-            Certificates certificates) {
+            Certificates certificates,
+            ChangeProofs proofs) {
         this.present = present;
+        this.proofs = proofs;
         running = present.get();
         this.status = status;
         this.storage = storage;
@@ -94,66 +107,95 @@ public final class NextStart {
                 List.of(
                         identity(running.dirs().snapshotFiles()),
                         identity(running.dirs().logFiles()));
-        environment = StartFiles.environment(source.flatMap(ConfigSource::file));
-
-        program = StartFiles.program();
-        triedLogins = List.of(StartFiles.logins(running, true), Set.of());
+        process = new NextProcess(source.flatMap(ConfigSource::file));
+        triedLogins = loginInputs(running);
+        nextLogins = present.inputs().logins();
     }
+
+    /**
+     * @param pending empty if the start would fail
+     */
+    private record Attempt(List<Finding> found, Optional<ChangeProofs.Pending> pending) {}
 
     /** At least one finding. */
     List<Finding> check() {
-        List<Finding> found = attempt();
-        for (int i = 1; i < ATTEMPTS && !found.isEmpty(); i++) {
-            found = attempt();
+        proofs.begin();
+        Attempt last = attempt();
+        for (int i = 1; i < ATTEMPTS && !last.found.isEmpty(); i++) {
+            last = attempt();
+        }
+        List<Finding> found = new ArrayList<>(last.found);
+        last.pending.map(proofs::run).ifPresent(found::addAll);
+        // The other findings would advise a restart.
+        Optional<Finding> failure =
+                found.stream().filter(one -> one.is(FindingKind.RESTART_FAILS)).findFirst();
+        if (failure.isPresent()) {
+            return List.of(failure.get());
         }
         return found.isEmpty()
                 ? List.of(FindingKind.RESTART.fine("Each server would restart as it runs now."))
                 : found;
     }
 
-    private List<Finding> attempt() {
+    /** See {@link ChangeProofs#isCallingMembers}. */
+    boolean isCallingMembers() {
+        return proofs.isCallingMembers();
+    }
+
+    /** See {@link NextProcess#note}. */
+    boolean note(NextFlags flags) {
+        return process.note(flags);
+    }
+
+    private Attempt attempt() {
         try {
             return tryStart();
         } catch (ConfigException e) {
             if (e.kind() == ConfigException.Kind.MYID_MISSING
                     && Files.exists(running.dirs().data().resolve("myid"))) {
-                return fails(
+                return failed(
                         "the configuration moves dataDir, but the files are in "
                                 + running.dirs().data(),
                         "Take that back, or move the files while the server is stopped.");
             }
-            return fails(
+            return failed(
                     "its configuration is refused: " + e.place(),
                     "Correct the file. zabra server --check zoo.cfg on its machine shows the whole"
                             + " error.");
         } catch (IOException | StorageException e) {
-            return fails(FailureText.of(e), FindingKind.RESTART_FAILS.advice());
+            return failed(FailureText.of(e), FindingKind.RESTART_FAILS.advice());
         }
     }
 
-    private static List<Finding> fails(String why, String remedy) {
-        return List.of(
-                FindingKind.RESTART_FAILS.found(
-                        "A restart would fail: " + why + (why.endsWith(".") ? "" : "."), remedy));
+    private static Attempt failed(String why, String remedy) {
+        return new Attempt(List.of(fails(why, remedy)), Optional.empty());
     }
 
-    private List<Finding> tryStart() throws IOException, ConfigException {
+    static Finding fails(String why, String remedy) {
+        return FindingKind.RESTART_FAILS.found(
+                "A restart would fail: " + why + (why.endsWith(".") ? "" : "."), remedy);
+    }
+
+    private Attempt tryStart() throws IOException, ConfigException {
+        StartInputs now = present.inputs();
+        NextProcess.Changes files = process.changes();
         List<Finding> found = new ArrayList<>();
-        ServerConfig next = running;
-        Set<String> changed = new TreeSet<>();
+        Map<String, Set<Proof>> changed = new TreeMap<>();
         Set<String> live = new TreeSet<>();
+        ServerConfig next = running;
         if (source.filter(ConfigSource::isRepeatable).isPresent()) {
             try {
-                LoadedConfig loaded = source.get().readAgain();
+                LoadedConfig loaded = files.read(source.get());
                 next = loaded.config();
-                for (KeyChange change : new ConfigChange(present.get(), loaded).changes()) {
-                    changed.add(change.key());
-                    if (change.state().equals(KeyChange.APPLIED)) {
-                        live.add(change.key());
-                    }
-                }
+                ConfigChange change = new ConfigChange(now.config(), loaded);
+                changed.putAll(change.proofs());
+                change.changes().stream()
+                        .filter(key ->
+                                key.state().equals(KeyChange.APPLIED)
+                                        && files.otherFlags().isEmpty())
+                        .forEach(key -> live.add(key.key()));
             } catch (ConfigException e) {
-                found.add(unknownIfFlagsChanged(e));
+                found.add(unknownIfFlagsChanged(e, files));
             }
         } else if (source.isPresent()) {
             found.add(
@@ -162,34 +204,56 @@ public final class NextStart {
         }
         next =
                 trial(next)
-                        .replace(Step.LOGINS, config -> checkLogins(config, Set.copyOf(changed)))
+                        .replace(Step.LOGINS, this::checkLogins)
                         .replace(Step.DATA, _ -> checkData().ifPresent(found::add))
                         .require();
-        compareMembers(next, changed);
-        if (!changed.isEmpty()) {
+        if (hasOtherMembers(next, changed.keySet())) {
+            if (status.member().isPresent()) {
+                found.add(Findings.otherMembersInFiles());
+            } else {
+                changed.put(SERVER_LINES, Set.of(Proof.NONE));
+            }
+        }
+        if (!changed.isEmpty() || !found.isEmpty()) {
             checkNewPorts(next);
         }
         checkNames(next);
-        StartFiles.changed(logins(), StartFiles.logins(next, false))
-                .forEach(file ->
-                        (logins().containsKey(file) ? live : changed).add("the logins in " + file));
-        changed.removeAll(live);
-        found.addAll(differences(live, changed));
-        if (changedEnvironment().isEmpty()) {
+        for (Path file : StartFiles.changed(logins(), StartFiles.logins(next, false))) {
+            changed.put("the logins in " + file, Set.of(Proof.MEMBERS, Proof.CLIENTS));
+            if (logins().containsKey(file)) {
+                live.add("the logins in " + file);
+            }
+        }
+        // A refused configuration has named the changed flags already.
+        checkProcess(files, changed)
+                .filter(one ->
+                        found.stream().noneMatch(other -> other.remedy().equals(one.remedy())))
+                .ifPresent(found::add);
+        found.addAll(differences(live, changed.keySet()));
+        return new Attempt(
+                found,
+                Optional.of(
+                        new ChangeProofs.Pending(now, new StartInputs(next, nextLogins), changed)));
+    }
+
+    /** Adds the changes that a check has tried. Returns a finding for those that no check has. */
+    private Optional<Finding> checkProcess(
+            NextProcess.Changes files, Map<String, Set<Proof>> changed) throws IOException {
+        if (files.environment().isEmpty()) {
             StartTrial.refuse(
                     JvmFiles.problems(flags, System.getenv()).stream()
                             .map(JvmFiles.Problem::text)
                             .findFirst());
         }
-        processChange()
-                .ifPresent(what ->
-                        found.add(
-                                Findings.restartUnknown(
-                                        what + " since the start",
-                                        "Run zabra check zoo.cfg on its machine, and restart the"
-                                            + " server while you watch. If nobody meant the change,"
-                                            + " take it back.")));
-        return found;
+        if (files.checked().isPresent()) {
+            files.environment().forEach(file -> changed.put(file.toString(), Set.of(Proof.START)));
+            files.vanished().stream()
+                    .limit(1)
+                    .forEach(_ -> changed.put("the program", Set.of(Proof.START)));
+            files.untriedFlags().forEach(flag -> changed.put(flag, Set.of(Proof.NONE)));
+        }
+        return files.unchecked()
+                .map(what -> Findings.restartUnknown(what + " since the start", CHECK_THERE));
     }
 
     /** The running server has proved its volumes, and has read its certificates. */
@@ -211,6 +275,9 @@ public final class NextStart {
     }
 
     private Optional<Finding> checkData() throws IOException {
+        StartTrial.refuse(
+                DataVolumes.lackOfRoom(running.dirs(), storage.tree().snapshotBytes())
+                        .map(lack -> "only " + lack));
         if (!status.isServing()) {
             return Optional.of(
                     Findings.restartUnknown(
@@ -227,21 +294,25 @@ public final class NextStart {
     }
 
     /** A new line may need a new flag, such as the JAAS file, which only the next process reads. */
-    private Finding unknownIfFlagsChanged(ConfigException refusal) throws ConfigException {
-
-        if (changedEnvironment().isEmpty() || refusal.kind() != ConfigException.Kind.SETTING) {
+    private static Finding unknownIfFlagsChanged(ConfigException refusal, NextProcess.Changes files)
+            throws ConfigException {
+        if (files.environment().isEmpty()
+                || files.checked().isPresent()
+                || refusal.kind() != ConfigException.Kind.SETTING) {
             throw refusal;
         }
         return Findings.restartUnknown(
                 "its configuration is refused with the old JVM flags: " + refusal.place(),
-                "Run zabra server --check zoo.cfg on its machine, which reads the new flags.");
+                CHECK_THERE);
     }
 
     private Map<Path, String> logins() {
         return present.inputs().logins().files();
     }
 
-    private static List<Finding> differences(Set<String> live, Set<String> fixed) {
+    private static List<Finding> differences(Set<String> reloaded, Set<String> all) {
+        List<String> live = all.stream().filter(reloaded::contains).toList();
+        List<String> fixed = all.stream().filter(name -> !reloaded.contains(name)).toList();
         List<Finding> found = new ArrayList<>();
         if (!live.isEmpty()) {
             found.add(
@@ -252,12 +323,9 @@ public final class NextStart {
             found.add(
                     FindingKind.RESTART_DIFFERS.found(
                             "A restart would change " + String.join(", ", fixed) + ".",
-                            (fixed.contains(SERVER_LINES)
-                                            ? "To change the members, follow"
-                                                    + " docs/members.md#without-reconfiguration."
-                                            : "To apply the change, restart this server:"
-                                                    + " docs/operations.md#restart-all-servers.")
-                                    + " If nobody meant it, take it back."));
+                            "To apply the change, restart this server:"
+                                    + " docs/operations.md#restart-all-servers. If nobody meant it,"
+                                    + " take it back."));
         }
         return found;
     }
@@ -286,7 +354,9 @@ public final class NextStart {
                         Step.ADDRESSES);
             }
             ServerConfig stored = trial.require();
-            compareMembers(stored, changed);
+            if (hasOtherMembers(stored, changed)) {
+                changed.add(SERVER_LINES);
+            }
             if (waits) {
                 checkNewPorts(stored);
             }
@@ -294,15 +364,10 @@ public final class NextStart {
             throw new IOException(
                     "The server would not start with these files: " + FailureText.of(e), e);
         }
-        changedEnvironment().forEach(file -> changed.add(file.toString()));
+        process.changes().environment().forEach(file -> changed.add(file.toString()));
         return changed.stream()
                 .map(key -> byKey.getOrDefault(key, KeyChange.waiting(key)))
                 .toList();
-    }
-
-    private List<Path> changedEnvironment() {
-        return StartFiles.changed(
-                environment, StartFiles.environment(source.flatMap(ConfigSource::file)));
     }
 
     private void checkDirectories(ServerConfig next) throws IOException {
@@ -316,18 +381,6 @@ public final class NextStart {
                 running.dirs().logFiles(),
                 next.dirs().logFiles(),
                 directories.getLast());
-    }
-
-    /** What only the next process could judge. */
-    private Optional<String> processChange() {
-        return changedEnvironment().stream()
-                .map(file -> file + " has changed")
-                .findFirst()
-                .or(() ->
-                        program.stream()
-                                .filter(file -> !Files.isReadable(file))
-                                .map(file -> file + " has vanished")
-                                .findFirst());
     }
 
     /** Tells a directory from another one that has taken its name. Empty if it cannot be read. */
@@ -361,16 +414,24 @@ public final class NextStart {
         DirectoryLock.checkReadable(next);
     }
 
-    private void checkLogins(ServerConfig next, Set<String> changed) throws IOException {
-        List<Object> inputs = List.of(StartFiles.logins(next, true), changed);
+    private static List<Object> loginInputs(ServerConfig config) {
+        return List.of(
+                StartFiles.logins(config, true),
+                config.auth().sasl(),
+                config.ensemble().flatMap(own -> own.ports().sasl()));
+    }
+
+    private void checkLogins(ServerConfig next) throws IOException {
+        List<Object> inputs = loginInputs(next);
         if (!inputs.equals(triedLogins)
                 || (loginFailure.isPresent()
                         && status.uptimeMillis() - triedMillis >= LOGIN_RETRY_MILLIS)) {
             triedLogins = inputs;
             triedMillis = status.uptimeMillis();
             try {
+                nextLogins = ServerLogins.read(next);
                 loginFailure =
-                        ServerLogins.read(next)
+                        nextLogins
                                 .servers()
                                 .flatMap(QuorumLogins::ownLoginProblem)
                                 .filter(_ -> !StartFiles.logins(next, false).equals(logins()))
@@ -392,10 +453,10 @@ public final class NextStart {
         }
     }
 
-    private void compareMembers(ServerConfig next, Set<String> changed) throws IOException {
+    /** Also removes the ports from {@code changed} if the server uses them already. */
+    private boolean hasOtherMembers(ServerConfig next, Set<String> changed) throws IOException {
         if (status.member().isEmpty()) {
-            next.ensemble().ifPresent(_ -> changed.add(SERVER_LINES));
-            return;
+            return next.ensemble().isPresent();
         }
         EnsembleConfig member =
                 next.ensemble()
@@ -411,14 +472,13 @@ public final class NextStart {
                             + " into its file myid");
         }
         Membership now = status.member().get().membership();
-        if (!member.membership().hasSameMembers(now)) {
-            changed.add(SERVER_LINES);
-        }
+
         if (member.present().equals(now.members().get(sid))
                 && !member.present().equals(running.ensemble().orElseThrow().self())) {
             // A change of the members has moved these ports already.
             changed.removeAll(Set.of("clientPort", "secureClientPort"));
         }
+        return !member.membership().hasSameMembers(now);
     }
 
     private void checkNewPorts(ServerConfig next) throws IOException {

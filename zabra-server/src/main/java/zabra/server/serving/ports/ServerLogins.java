@@ -11,11 +11,13 @@ import zabra.network.sasl.QuorumLogins;
 import zabra.network.sasl.QuorumSaslOptions;
 import zabra.network.sasl.SaslOptions;
 import zabra.network.sasl.SaslServers;
+import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
 import zabra.server.config.TextFile;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
+import zabra.tree.acl.SaslAuthProvider;
 
 /**
  * The sections of the JAAS file that a server uses.
@@ -107,6 +109,13 @@ public record ServerLogins(
                                         + " has no section "
                                         + options.section()
                                         + ": clients cannot log in by SASL"));
+    }
+
+    /** Whether the server requires a SASL login that no client can give. */
+    public boolean admitsNobody(AuthConfig auth) {
+        return auth.enforceEnabled()
+                && auth.enforceSchemes().stream().allMatch(SaslAuthProvider.SCHEME::equals)
+                && clients.filter(SaslServers::hasUsers).isEmpty();
     }
 
     /** False if this server uses Kerberos, and no KDC answered. */

@@ -39,8 +39,11 @@ public final class JvmFiles {
 
     /** For the flags that bin/zabra has kept from the JVM of a check. */
     public static List<Problem> ofCheck(Map<String, String> environment) {
-        return problems(
-                environment.getOrDefault("ZABRA_CHECK_FLAGS", "").lines().toList(), environment);
+        return problems(keptFromCheck(environment), environment);
+    }
+
+    static List<String> keptFromCheck(Map<String, String> environment) {
+        return environment.getOrDefault("ZABRA_CHECK_FLAGS", "").lines().toList();
     }
 
     public static List<Problem> problems(List<String> flags, Map<String, String> environment) {

@@ -49,7 +49,8 @@ final class OpenFindingsTest {
                         Optional.empty(),
                         Optional.of(0L),
                         "",
-                        Optional.empty()),
+                        Optional.empty(),
+                        Optional.of(true)),
                 List.of(ServerFacts.OwnFinding.of(found.found("Planted."))),
                 true,
                 accepted);

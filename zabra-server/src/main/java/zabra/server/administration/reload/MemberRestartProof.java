@@ -1,0 +1,132 @@
+package zabra.server.administration.reload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import zabra.admin.reports.Reload;
+import zabra.admin.survey.Answer;
+import zabra.admin.survey.Survey;
+import zabra.network.quorum.QuorumTlsOptions;
+import zabra.network.tls.Certificates;
+import zabra.network.tls.TlsContext;
+import zabra.network.tls.TlsException;
+import zabra.server.config.EnsembleConfig;
+import zabra.server.selfcheck.forecast.ChangeProofs;
+import zabra.server.selfcheck.forecast.ChangeProofs.Doubt;
+import zabra.server.serving.start.StartInputs;
+
+/**
+ * Finds out whether the other members would take this server back after a restart. It calls them
+ * with the next certificates and logins, as a reload does.
+ *
+ * <p>It leaves out a member that turns the present settings away in the same manner. That member is
+ * down or runs ZooKeeper, and the judge has its own findings for both.
+ */
+public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
+        implements ChangeProofs.Prover {
+
+    @Override
+    public List<Doubt> doubts(StartInputs running, StartInputs next) {
+        Set<Long> others = proofs.others();
+        if (others.isEmpty()) {
+            return List.of();
+        }
+        List<Doubt> found = new ArrayList<>();
+        if (!tls(running).equals(tls(next)) || !hasSameLogins(running, next)) {
+            found.addAll(call(others, running, next));
+        }
+        if (found.isEmpty()) {
+            Survey.askAll(others, sid -> unmetNeed(sid, running, next))
+                    .forEach(text -> text.map(MemberRestartProof::doubt).ifPresent(found::add));
+        }
+        return found;
+    }
+
+    private static Optional<QuorumTlsOptions> tls(StartInputs inputs) {
+        return inputs.config().ensemble().flatMap(own -> own.ports().tls());
+    }
+
+    private static boolean hasSameLogins(StartInputs running, StartInputs next) {
+        return running.logins()
+                .servers()
+                .map(own -> next.logins().servers().filter(own::isSameAs).isPresent())
+                .orElse(next.logins().servers().isEmpty());
+    }
+
+    private List<Doubt> call(Set<Long> others, StartInputs running, StartInputs next) {
+        if (tls(next).isEmpty()) {
+            return call(others, running, sid -> proofs.probe(sid, next));
+        }
+        TlsContext files;
+        try {
+            files = TlsContext.read(tls(next).get().options());
+        } catch (TlsException e) {
+            return List.of(new Doubt(e.getMessage(), true));
+        }
+        // A call shows the certificate only as a caller's, but the other members call, too.
+        EnsembleConfig own = next.config().ensemble().orElseThrow();
+        List<String> faults = new ArrayList<>(files.faults(own.ownHosts()));
+        tls(running)
+                .map(now -> certificates.of(now.options()).get().faults(own.ownHosts()))
+                .ifPresent(faults::removeAll);
+        return faults.isEmpty()
+                ? call(others, running, sid -> proofs.probe(sid, files, next))
+                : List.of(new Doubt(faults.getFirst(), true));
+    }
+
+    private List<Doubt> call(Set<Long> others, StartInputs running, LongFunction<String> probe) {
+        return Survey.askAll(others, sid -> call(sid, running, probe)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Doubt> call(long sid, StartInputs running, LongFunction<String> probe) {
+        String problem = probe.apply(sid);
+        if (problem.isEmpty()) {
+            return Optional.empty();
+        }
+        String today = isSilence(problem) ? problem : proofs.probe(sid, running);
+        if (today.isEmpty()) {
+            // The member may have started between the two calls.
+            problem = probe.apply(sid);
+        }
+        return problem.isEmpty() || (problem.equals(today) && !isSilence(problem))
+                ? Optional.empty()
+                : Optional.of(
+                        new Doubt(
+                                "it cannot connect to server " + sid + ": " + problem,
+                                today.isEmpty() && !isSilence(problem)));
+    }
+
+    /** A member that has not answered may still refuse the next settings. */
+    private static boolean isSilence(String problem) {
+        return problem.contains(MemberProofs.NO_ANSWER) || problem.contains("has not answered");
+    }
+
+    /** What this server will newly need from the member, and the member has not shown. */
+    private Optional<String> unmetNeed(long sid, StartInputs running, StartInputs next) {
+        Optional<String> address =
+                MemberProofs.admitsFewer(running, next)
+                        ? proofs.unprovedAddress(sid)
+                        : Optional.empty();
+        MemberNeeds needs = proofs.needs(running, next);
+        if (address.isPresent() || !needs.any()) {
+            return address;
+        }
+        Answer<Reload.Proof> answer = proofs.ask(sid);
+        return needs.obstacle(answer)
+                .filter(_ -> answer.report().isPresent() || !turnsAway(sid, running));
+    }
+
+    private boolean turnsAway(long sid, StartInputs running) {
+        String problem = proofs.probe(sid, running);
+        return !problem.isEmpty() && !isSilence(problem);
+    }
+
+    /** The obstacles of a reload are whole sentences. */
+    private static Doubt doubt(String obstacle) {
+        return Doubt.of(obstacle.replaceFirst("^Server", "server").replaceFirst("\\.$", ""));
+    }
+}

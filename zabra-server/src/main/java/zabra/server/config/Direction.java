@@ -1,0 +1,41 @@
+package zabra.server.config;
+
+import java.util.Collection;
+
+/** The changes of a key for which its {@link Proof} holds. Other changes have no proof. */
+enum Direction {
+    ANY,
+
+    /** To a higher number, to true, to a longer list, or from an empty text. */
+    MORE,
+
+    /** To a lower number, or to false. */
+    LESS,
+
+    /** To a higher limit, or to none. A number below 1 means no limit. */
+    LOOSER;
+
+    boolean includes(Object before, Object after) {
+        return switch (this) {
+            case ANY -> true;
+            case MORE -> grows(before, after);
+            case LESS -> grows(after, before);
+            case LOOSER -> isNoLimit(after) || (!isNoLimit(before) && grows(before, after));
+        };
+    }
+
+    private static boolean isNoLimit(Object value) {
+        return value instanceof Number limit && limit.longValue() < 1;
+    }
+
+    /** A null stands for a default that follows from other facts, and cannot be compared. */
+    private static boolean grows(Object from, Object to) {
+        return switch (from) {
+            case Boolean on -> !on || Boolean.TRUE.equals(to);
+            case Number low -> to instanceof Number high && low.doubleValue() <= high.doubleValue();
+            case Collection<?> some -> to instanceof Collection<?> all && all.containsAll(some);
+            case String text -> text.isEmpty() || text.equals(to);
+            case null, default -> false;
+        };
+    }
+}
