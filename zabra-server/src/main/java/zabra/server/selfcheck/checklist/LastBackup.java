@@ -13,6 +13,7 @@ import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
 import zabra.peer.port.Clock;
 import zabra.server.run.Loggers;
+import zabra.server.run.SharedRead;
 import zabra.storage.DurableFiles;
 
 /**
@@ -26,12 +27,15 @@ final class LastBackup {
     /** A continuous backup reports every few seconds, and the disk is that of the server. */
     private static final long WRITE_PAUSE_MILLIS = 60_000;
 
+    private static final long WRITE_MILLIS = 1_000;
+
     private record Mark(long wallMillis, boolean continuous) {}
 
     private record StoreMark(boolean restorable, long monotonicMillis) {}
 
     private final Path file;
     private final Clock clock;
+    private final SharedRead<Mark> write;
     private volatile Optional<Mark> told = Optional.empty();
     private volatile Optional<StoreMark> store = Optional.empty();
     private Optional<Long> writtenMillis = Optional.empty();
@@ -39,23 +43,39 @@ final class LastBackup {
     LastBackup(Path snapshotFiles, Clock clock) {
         this.file = snapshotFiles.resolve("last-backup");
         this.clock = clock;
+        this.write = new SharedRead<>(this::writeLast, clock);
     }
 
-    synchronized void note(Backup backup) {
-        Mark mark = new Mark(clock.wallMillis() - backup.ageMillis(), backup.continuous());
-        told = Optional.of(mark);
+    /**
+     * Another thread writes, so that a disk that hangs takes no thread from the monitors' words.
+     */
+    void note(Backup backup) {
+        told = Optional.of(new Mark(clock.wallMillis() - backup.ageMillis(), backup.continuous()));
+        if (isWriteDue(backup)) {
+            write.forget();
+            write.within(WRITE_MILLIS).join();
+        }
+    }
+
+    private synchronized boolean isWriteDue(Backup backup) {
         long now = clock.monotonicMillis();
-        if (mark.continuous
+        if (backup.continuous()
                 && writtenMillis.filter(at -> now - at < WRITE_PAUSE_MILLIS).isPresent()) {
-            return;
+            return false;
         }
         writtenMillis = Optional.of(now);
+        return true;
+    }
+
+    private Mark writeLast() {
+        Mark mark = told.orElseThrow();
         String text = mark.wallMillis + (mark.continuous ? " continuous\n" : " single\n");
         try {
             DurableFiles.replace(file, out -> out.write(text.getBytes(StandardCharsets.US_ASCII)));
         } catch (IOException e) {
             LOG.debug("A restart will forget the time of the last backup", e);
         }
+        return mark;
     }
 
     void note(ServerFacts.Store checked) {
