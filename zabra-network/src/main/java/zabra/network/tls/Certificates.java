@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.timer.PeriodicTask;
@@ -244,12 +245,24 @@ public final class Certificates implements AutoCloseable {
                 .toList();
     }
 
-    /** Whole days until the first of them expires; negative when it has. */
-    public long daysLeft() {
+    /** The {@link TlsContext#signers} of all ports. */
+    public List<X509Certificate> signers() {
         return all.values().stream()
-                .mapToLong(port -> Days.between(clock.instant(), port.first().getNotAfter()))
+                .flatMap(port -> port.context.signers().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whole days until the first certificate or signer expires; negative when it has. */
+    public long daysLeft() {
+        return Stream.concat(inUse().stream(), signers().stream())
+                .mapToLong(this::daysLeft)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    private long daysLeft(X509Certificate certificate) {
+        return Days.between(clock.instant(), certificate.getNotAfter());
     }
 
     private void warnOfExpiry() {
@@ -260,11 +273,10 @@ public final class Certificates implements AutoCloseable {
         Map<String, Long> soon = new LinkedHashMap<>();
         for (Followed port : all.values()) {
             X509Certificate first = port.first();
-            long days = Days.between(clock.instant(), first.getNotAfter());
-            if (days < WARNING_DAYS) {
-                soon.put(describe(first) + ". Renew " + port.options.keys().file(), days);
-            }
+            soon.put(describe(first) + ". Renew " + port.options.keys().file(), daysLeft(first));
         }
+        signers().forEach(each -> soon.put("that " + describeSigner(each), daysLeft(each)));
+        soon.values().removeIf(days -> days >= WARNING_DAYS);
         soon.forEach((which, days) -> {
             if (days < 0) {
                 LOG.error(
@@ -280,6 +292,11 @@ public final class Certificates implements AutoCloseable {
         return certificate.getSubjectX500Principal().getName()
                 + ", valid until "
                 + Days.date(certificate.getNotAfter());
+    }
+
+    /** The same for one of the {@link #signers}. It follows the words "the certificate". */
+    public static String describeSigner(X509Certificate authority) {
+        return "of the trusted authority " + describe(authority);
     }
 
     @Override

@@ -68,6 +68,7 @@ public final class TlsContext {
     private final Direction incoming;
     private final Direction outgoing;
     private final Set<PublicKey> authorities;
+    private final List<X509Certificate> signers;
 
     /** When each trusted authority of {@code zabra certificates} has become valid. */
     private final Map<X500Principal, Instant> generatedAuthorities = new HashMap<>();
@@ -103,6 +104,12 @@ public final class TlsContext {
                 generatedAuthorities.put(name, authority.getNotBefore().toInstant());
             }
         }
+        this.signers =
+                Signers.of(
+                        certificates(),
+                        Stream.of(incoming, outgoing)
+                                .flatMap(each -> Stream.of(each.trust.getAcceptedIssuers()))
+                                .toList());
         this.boringSsl =
                 options.provider() == TlsOptions.Provider.BORING_SSL
                         ? boringSsl(options, incoming, nanos)
@@ -290,6 +297,14 @@ public final class TlsContext {
         return Stream.concat(incoming.certificates.stream(), outgoing.certificates.stream())
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * The trusted authorities above the {@link #certificates}. Java ignores the end of a trusted
+     * authority, but OpenSSL then refuses each certificate below it.
+     */
+    public List<X509Certificate> signers() {
+        return signers;
     }
 
     /**

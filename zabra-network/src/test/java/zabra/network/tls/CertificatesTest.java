@@ -2,6 +2,7 @@ package zabra.network.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +87,40 @@ final class CertificatesTest {
 
         assertThat(new ShownCertificate(client.getCertificatePath(), port, () -> port).firstToEnd())
                 .isEqualTo(between.getCertificate());
+    }
+
+    @Test
+    void onlyTheTrustedAuthoritiesAboveTheServersCertificateCount() throws Exception {
+        TestStores stores = new TestStores(directory);
+        X509Bundle root = authority(stores, "CN=root", 30).buildSelfSigned();
+        X509Bundle between = authority(stores, "CN=between", 60).buildIssuedBy(root);
+        X509Bundle server = stores.certificate("CN=server").buildIssuedBy(between);
+        String others =
+                authority(stores, "CN=unrelated", 1).buildSelfSigned().getCertificatePEM()
+                        + authority(stores, "CN=root", 2).buildSelfSigned().getCertificatePEM()
+                        + authority(stores, "CN=root", 3)
+                                .keyPair(root.getKeyPair())
+                                .buildSelfSigned()
+                                .getCertificatePEM();
+        TlsOptions options =
+                TestStores.mutual(
+                        stores.write(
+                                "own.pem", server.getPrivateKeyPEM() + server.getCertificatePEM()),
+                        stores.write(
+                                "ca.pem",
+                                others + between.getCertificatePEM() + root.getCertificatePEM()),
+                        NameRules.UNCHECKED);
+        try (Certificates certificates = new Certificates(List.of(options), () -> TestStores.NOW)) {
+            assertThat(certificates.signers())
+                    .containsExactly(between.getCertificate(), root.getCertificate());
+            assertThat(certificates.daysLeft()).isEqualTo(30);
+        }
+    }
+
+    private static CertificateBuilder authority(TestStores stores, String name, int days) {
+        return stores.certificate(name)
+                .setIsCertificateAuthority(true)
+                .notAfter(TestStores.NOW.plus(Duration.ofDays(days)));
     }
 
     @Test

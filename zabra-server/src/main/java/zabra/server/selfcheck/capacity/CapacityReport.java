@@ -31,7 +31,7 @@ public final class CapacityReport {
 
     /** At most one of each kind, the fullest first. */
     public List<CapacityWarning> warnings() {
-        return firstOfEachKind(_ -> 1).filter(Usage::isWarning).map(Usage::withoutSubject).toList();
+        return firstOfEachKind(_ -> 1).filter(Usage::isWarning).map(Usage::forAll).toList();
     }
 
     /** The {@link #warnings} as rows of the table, for everybody. */

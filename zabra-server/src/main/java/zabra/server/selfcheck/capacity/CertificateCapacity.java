@@ -41,6 +41,16 @@ final class CertificateCapacity {
                 kind, name, Math.max(0, limit - Duration.between(now, end).toSeconds()), limit);
     }
 
+    /** Each handshake shows the name of the authority, so everybody may read that name. */
+    static Usage ofSigner(X509Certificate authority, Instant now) {
+        return measure(
+                        CapacityKind.CERTIFICATE,
+                        Certificates.describeSigner(authority),
+                        authority,
+                        now)
+                .namedForAll();
+    }
+
     /** From when on {@link #measure} gives a warning. */
     static Instant warningTime(X509Certificate certificate) {
         Instant end = certificate.getNotAfter().toInstant();

@@ -12,8 +12,9 @@ import zabra.server.telemetry.status.CapacityWarning;
  *
  * @param subject a very long one is cut
  * @param limit 0 if it could not be measured, which counts as full
+ * @param isPublic whether the warning for everybody names the subject
  */
-public record Usage(CapacityKind kind, String subject, long used, long limit) {
+public record Usage(CapacityKind kind, String subject, long used, long limit, boolean isPublic) {
     public static final double WARNING_SHARE = 0.8;
 
     /** Reports have so many subjects of each kind. */
@@ -28,6 +29,14 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
         if (subject.length() > SUBJECT_CHARS_MAX) {
             subject = subject.substring(0, SUBJECT_CHARS_MAX) + "...";
         }
+    }
+
+    Usage(CapacityKind kind, String subject, long used, long limit) {
+        this(kind, subject, used, limit, false);
+    }
+
+    Usage namedForAll() {
+        return new Usage(kind, subject, used, limit, true);
     }
 
     static String session(long sessionId) {
@@ -61,9 +70,13 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
         return start + " " + String.format(Locale.ROOT, kind.predicate, amount) + ".";
     }
 
-    CapacityWarning withoutSubject() {
+    CapacityWarning forAll() {
         return new CapacityWarning(
-                kind.id, share(), sentence(kind.unnamed), kind.advice(), kind.isReplicated());
+                kind.id,
+                share(),
+                isPublic ? message() : sentence(kind.unnamed),
+                kind.advice(),
+                kind.isReplicated());
     }
 
     Reports.Usage row() {

@@ -161,7 +161,9 @@ public final class ClientPorts {
         t.shared("tls_handshake_exceeded", "how often there were too many TLS handshakes")
                 .count(s -> s.handshakes.exceededCount());
         t.ifPresent(s -> Optional.of(s.certificates).filter(all -> !all.isEmpty()))
-                .own("tls_certificate_days_left", "days until the certificate expires")
+                .own(
+                        "tls_certificate_days_left",
+                        "days until the certificate or its authority ends")
                 .gauge(all -> all.daysLeft());
     }
 

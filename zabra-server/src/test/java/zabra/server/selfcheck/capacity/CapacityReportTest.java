@@ -81,7 +81,7 @@ final class CapacityReportTest {
                 CertificateCapacity.measure(
                         CapacityKind.CERTIFICATE, "CN=a", Instant.EPOCH, end, now);
         assertThat(usage.isWarning()).isEqualTo(warns);
-        assertThat(usage.withoutSubject().message())
+        assertThat(usage.forAll().message())
                 .isEqualTo(
                         "A certificate "
                                 + (daysLeft < 0
