@@ -48,6 +48,7 @@ import zabra.server.config.ServerConfig;
 import zabra.server.console.Console;
 import zabra.server.console.TreeBrowser;
 import zabra.server.data.AdminSnapshots;
+import zabra.server.data.DataFiles;
 import zabra.server.data.DataVolumes;
 import zabra.server.data.DirectoryIdentity;
 import zabra.server.data.DirectoryLocks;
@@ -114,6 +115,7 @@ public final class ZabraServer implements AutoCloseable {
     private final HttpPorts pages;
     private final WatchedLog watched;
     private final ServerStorage disks;
+    private final DataFiles files;
 
     /** Null in a standalone server. */
     private final EnsembleMember member;
@@ -189,7 +191,8 @@ public final class ZabraServer implements AutoCloseable {
         }
 
         heap = newHeapMonitor();
-        status = new LiveServerStatus(settings, peer, clock, events, disks.stats(), heap);
+        files = measureFiles();
+        status = new LiveServerStatus(settings, peer, clock, events, disks.stats(), files, heap);
         FourLetterWords words = new FourLetterWords(status, settings);
         SaslServers sasl = inputs.logins().clients().orElse(null);
         TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls, peer.access());
@@ -207,8 +210,8 @@ public final class ZabraServer implements AutoCloseable {
         forecast = newForecast(certificates);
         facts = newFacts();
         probes = newProbes();
-        findings = new OpenFindings(facts::withoutNewEvidence, probes::judgeAllAnswers);
-        status.connect(loops, listener, ports, capacity, facts::hiddenFaults, findings::get);
+        findings = new OpenFindings(facts::withoutNewEvidence, probes::judgeAllAnswers, clock);
+        status.connect(loops, listener, ports, capacity, facts::hiddenFaults, findings);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
         samples = new ChartSamples(status, peer.replica().stats().writes(), clock);
@@ -352,7 +355,7 @@ public final class ZabraServer implements AutoCloseable {
                         status::rootAcl,
                         peer.access()::restricts,
                         config.http().admin().forwarded()),
-                new AdminSnapshots(config, peer, disks),
+                new AdminSnapshots(config, peer, disks, files),
                 status.adminCounts(),
                 rebalancer.map(clients -> clients::ask),
                 events.audit());
@@ -435,6 +438,13 @@ public final class ZabraServer implements AutoCloseable {
                 contradictions,
                 config.sessions().tickMillis(),
                 environment.clock());
+    }
+
+    private DataFiles measureFiles() {
+        DataFiles measured = DataFiles.of(config.dirs(), environment.clock());
+        parts.push(measured);
+        disks.stats().whenFilesChange(measured::measureSoon);
+        return measured;
     }
 
     private HeapMonitor newHeapMonitor() {
@@ -577,7 +587,7 @@ public final class ZabraServer implements AutoCloseable {
     }
 
     private void startReports() {
-        capacity.start();
+        capacity.start(files);
         parts.push(capacity);
         if (member != null || console.isPresent()) {
             samples.start();

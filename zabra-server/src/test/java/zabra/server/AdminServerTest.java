@@ -107,6 +107,16 @@ final class AdminServerTest {
     }
 
     @Test
+    void aScriptSeesTheSnapshotThatItHasJustTaken() throws Exception {
+        try (ZabraServer server = start();
+                WireClient client = WireClient.open(server.clientPort())) {
+            client.create("/a", 0);
+            ask(server, "GET", "/snapshot?streaming=false", SUPER, new byte[0]);
+            assertThat(get(server, "/last_snapshot")).contains("\"zxid\" : \"2\"");
+        }
+    }
+
+    @Test
     void tellsNoSecrets() throws Exception {
         System.setProperty("test.ssl.password", "planted");
         try (ZabraServer server = start()) {

@@ -17,11 +17,13 @@ import zabra.tree.DataTree;
 public final class AdminSnapshots {
     private final Peer peer;
     private final ServerStorage disks;
+    private final DataFiles files;
     private final ReplicaQueries replica;
     private final UploadedSnapshot sent;
     private final boolean alone;
 
-    public AdminSnapshots(ServerConfig config, Peer peer, ServerStorage disks) {
+    public AdminSnapshots(ServerConfig config, Peer peer, ServerStorage disks, DataFiles files) {
+        this.files = files;
         this.peer = peer;
         this.disks = disks;
         this.replica = new ReplicaQueries(peer.replica());
@@ -48,6 +50,8 @@ public final class AdminSnapshots {
         if (bytes < 0) {
             throw new IOException("the history was changed meanwhile: try again");
         }
+        // The caller may ask for the last snapshot next.
+        files.snapshots().measure();
         return new Taken(begun.zxid(), disks.snapshotFile(begun.zxid()), bytes);
     }
 
@@ -69,6 +73,8 @@ public final class AdminSnapshots {
         state.forgetEnsemble();
         long zxid = state.lastZxid();
         await(peer.replica().restoration().begin(state));
+        files.snapshots().measure();
+        files.log().measure();
         return zxid;
     }
 

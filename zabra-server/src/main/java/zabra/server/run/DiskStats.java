@@ -23,6 +23,17 @@ public final class DiskStats {
     private final LongAdder damagedSnapshots = new LongAdder();
     private final DamageStats damage = new DamageStats();
 
+    private volatile Runnable afterChange = () -> {};
+
+    /** Sets what runs after a sync of the log, a snapshot and a purge. It must not wait. */
+    public void whenFilesChange(Runnable action) {
+        afterChange = action;
+    }
+
+    void filesChanged() {
+        afterChange.run();
+    }
+
     public DamageStats damage() {
         return damage;
     }
@@ -92,6 +103,7 @@ public final class DiskStats {
         flushed.add(nanos / 1000);
         batches.add(txns);
         loggedTxns.add(txns);
+        filesChanged();
     }
 
     /** How long the last sync took; -1 before the first. */

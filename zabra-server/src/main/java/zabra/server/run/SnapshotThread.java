@@ -166,6 +166,7 @@ public final class SnapshotThread implements SnapshotPort, Executor {
                     PageCache.link();
                 } else if (job.image != null) {
                     write(job);
+                    stats.filesChanged();
                     held.remove(job.image);
                     waiting.decrementAndGet();
                 }
@@ -255,6 +256,7 @@ public final class SnapshotThread implements SnapshotPort, Executor {
         try {
             int deleted = snapshots.purge(retain, this::damaged);
             if (deleted > 0) {
+                stats.filesChanged();
                 LOG.info("Purged {} old files, keeping {} snapshots", deleted, retain);
             }
         } catch (IOException | RuntimeException e) {

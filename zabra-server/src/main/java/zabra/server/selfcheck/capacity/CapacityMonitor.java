@@ -12,6 +12,7 @@ import zabra.peer.Peer;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.port.Clock;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.DataFiles;
 
 /**
  * Measures how near a running server is to its limits. Its own thread measures the disks, so a
@@ -52,8 +53,14 @@ public final class CapacityMonitor implements AutoCloseable {
         return clients;
     }
 
-    public void start() {
-        timer.start(DISK_PAUSE, () -> disks = DiskCapacity.measure(config.get().dirs()));
+    /** Also renews these listings, because other programs may change the files. */
+    public void start(DataFiles files) {
+        timer.start(
+                DISK_PAUSE,
+                () -> {
+                    files.measureSoon();
+                    disks = DiskCapacity.measure(config.get().dirs());
+                });
     }
 
     /** Holds the tree lock only to look up the znodes that it names. */
@@ -82,6 +89,7 @@ public final class CapacityMonitor implements AutoCloseable {
                                         Certificates.describe(each),
                                         each,
                                         now)));
+        certificates.signers().forEach(each -> all.add(CertificateCapacity.ofSigner(each, now)));
         all.addAll(clients.measure(now));
         return new CapacityReport(all);
     }

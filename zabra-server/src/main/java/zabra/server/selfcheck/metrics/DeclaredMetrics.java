@@ -281,6 +281,11 @@ public final class DeclaredMetrics {
                         "1 while this server predicts that a [failover, restart or restore would"
                                 + " fail](status.md#what-healthy-predicts)")
                 .flag(open -> open);
+        t.own("dirs_age_ms", "the age of the measured sizes of the directories")
+                .gauge(s -> s.status.filesAgeMillis());
+        t.ifPresent(s -> s.status.findingsAgeMillis())
+                .own("findings_age_ms", "the age of the metric `finding`")
+                .gauge(Long::longValue);
     }
 
     private static void access(MetricTable<AccessControl> t) {

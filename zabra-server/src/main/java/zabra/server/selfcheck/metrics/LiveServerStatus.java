@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -23,10 +24,12 @@ import zabra.protocol.Acl;
 import zabra.protocol.HeapBytes;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
+import zabra.server.data.DataFiles;
 import zabra.server.run.DiskStats;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaQueries;
 import zabra.server.selfcheck.capacity.CapacityMonitor;
+import zabra.server.selfcheck.verdict.OpenFindings;
 import zabra.server.serving.ports.ClientPorts;
 import zabra.server.serving.start.PresentSettings;
 import zabra.server.telemetry.events.CountSinceReset;
@@ -34,6 +37,7 @@ import zabra.server.telemetry.events.ServerEvents;
 import zabra.server.telemetry.status.CapacityWarning;
 import zabra.server.telemetry.status.ClientControl;
 import zabra.server.telemetry.status.ConnectionStatus;
+import zabra.server.telemetry.status.JvmEnvironment;
 import zabra.server.telemetry.status.Metric;
 import zabra.server.telemetry.status.QuorumStatus;
 import zabra.server.telemetry.status.ReportTooLargeException;
@@ -57,7 +61,9 @@ public final class LiveServerStatus implements ServerStatus {
     private final Clock clock;
     private final ServerEvents events;
     private final DiskStats disks;
+    private final DataFiles files;
     private final HeapMonitor heap;
+    private final CompletableFuture<String> hostName = JvmEnvironment.lookUpHostName();
     private final AdminCounts admin = new AdminCounts();
     private final long startedMillis;
     private final ReplicaQueries replica;
@@ -71,7 +77,7 @@ public final class LiveServerStatus implements ServerStatus {
     private OpenConnections connections;
     private CapacityMonitor capacity;
     private Supplier<Map<String, Boolean>> hiddenFaults;
-    private Supplier<Map<String, String>> findings;
+    private OpenFindings findings;
 
     private final CountSinceReset received =
             new CountSinceReset(() -> laneSum(LaneStats::received));
@@ -84,12 +90,14 @@ public final class LiveServerStatus implements ServerStatus {
             Clock clock,
             ServerEvents events,
             DiskStats disks,
+            DataFiles files,
             HeapMonitor heap) {
         this.config = config;
         this.peer = peer;
         this.clock = clock;
         this.events = events;
         this.disks = disks;
+        this.files = files;
         this.heap = heap;
         this.startedMillis = clock.monotonicMillis();
         this.replica = new ReplicaQueries(peer.replica());
@@ -111,7 +119,7 @@ public final class LiveServerStatus implements ServerStatus {
             ClientPorts ports,
             CapacityMonitor capacity,
             Supplier<Map<String, Boolean>> hiddenFaults,
-            Supplier<Map<String, String>> findings) {
+            OpenFindings findings) {
         this.findings = findings;
         this.hiddenFaults = hiddenFaults;
         this.capacity = capacity;
@@ -251,6 +259,19 @@ public final class LiveServerStatus implements ServerStatus {
         return findings.get();
     }
 
+    Optional<Long> findingsAgeMillis() {
+        return findings.ageMillis();
+    }
+
+    long filesAgeMillis() {
+        return files.ageMillis();
+    }
+
+    @Override
+    public String hostName() {
+        return hostName.getNow(JvmEnvironment.UNKNOWN);
+    }
+
     /** Kept for the admin server. */
     public AdminCounts adminCounts() {
         return admin;
@@ -350,12 +371,12 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public long dataDirBytes() {
-        return DataFiles.size(config.get().dirs().snapshotFiles());
+        return files.snapshots().bytes();
     }
 
     @Override
     public long logDirBytes() {
-        return DataFiles.size(config.get().dirs().logFiles());
+        return files.log().bytes();
     }
 
     @Override
@@ -370,7 +391,7 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public Optional<SnapshotFile> lastSnapshot() {
-        return DataFiles.newestSnapshot(config.get().dirs().snapshotFiles());
+        return files.snapshots().newestSnapshot();
     }
 
     @Override

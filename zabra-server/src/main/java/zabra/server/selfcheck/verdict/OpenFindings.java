@@ -3,6 +3,7 @@ package zabra.server.selfcheck.verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.Findings;
 import zabra.admin.verdict.Judge;
 import zabra.network.timer.PeriodicTask;
+import zabra.peer.port.Clock;
 
 /**
  * Keeps the findings that a server exports as a metric. Each server has its own findings. A leader
@@ -35,16 +37,19 @@ public final class OpenFindings implements AutoCloseable {
 
     private final Supplier<ServerFacts> own;
     private final Supplier<Judge> ensemble;
+    private final Clock clock;
     private final PeriodicTask timer = new PeriodicTask("zabra-findings");
     private List<Assessment.Line> shared = List.of();
     private int ticksAsLeader;
     private volatile Map<String, String> open = Map.of();
+    private volatile Optional<Long> renewedMillis = Optional.empty();
 
     /**
      * @param own this server's facts, without new evidence
      * @param ensemble asks all members
      */
-    public OpenFindings(Supplier<ServerFacts> own, Supplier<Judge> ensemble) {
+    public OpenFindings(Supplier<ServerFacts> own, Supplier<Judge> ensemble, Clock clock) {
+        this.clock = clock;
         this.own = own;
         this.ensemble = ensemble;
     }
@@ -56,6 +61,11 @@ public final class OpenFindings implements AutoCloseable {
     /** The severity of each finding that is neither ok nor accepted, by its id. */
     public Map<String, String> get() {
         return open;
+    }
+
+    /** Empty before the first result. */
+    public Optional<Long> ageMillis() {
+        return renewedMillis.map(then -> clock.monotonicMillis() - then);
     }
 
     void renew() {
@@ -76,6 +86,7 @@ public final class OpenFindings implements AutoCloseable {
                 .filter(line -> !line.accepted() && Severity.of(line.severity()) != Severity.OK)
                 .forEach(line -> severities.putIfAbsent(line.id(), line.severity()));
         open = severities;
+        renewedMillis = Optional.of(clock.monotonicMillis());
     }
 
     private static List<Assessment.Line> ofNoServer(Judge judge) {

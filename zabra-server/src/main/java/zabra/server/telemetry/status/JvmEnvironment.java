@@ -5,9 +5,13 @@ import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import zabra.network.threads.Work;
 
 /** The properties of the JVM and its machine that {@code envi} shows. */
 public final class JvmEnvironment {
+    public static final String UNKNOWN = "<NA>";
+
     private static final List<String> PROPERTIES =
             List.of(
                     "java.version",
@@ -27,12 +31,12 @@ public final class JvmEnvironment {
     private JvmEnvironment() {}
 
     /** The properties in report order. */
-    public static Map<String, String> environment() {
+    public static Map<String, String> environment(ServerStatus status) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("zookeeper.version", ServerVersion.CURRENT.asReference());
-        all.put("host.name", HostName.VALUE);
+        all.put("host.name", status.hostName());
         for (String property : PROPERTIES) {
-            all.put(property, System.getProperty(property, "<NA>"));
+            all.put(property, System.getProperty(property, UNKNOWN));
         }
         Runtime runtime = Runtime.getRuntime();
         // ZooKeeper 3.10 has the first names, and older versions have the second.
@@ -48,16 +52,16 @@ public final class JvmEnvironment {
         return (bytes >> 20) + "MB";
     }
 
-    /** Resolves the host name once, on first use, because that may take seconds. */
-    private static final class HostName {
-        static final String VALUE = find();
+    /** Asks the name server in the background, because it may hang. */
+    public static CompletableFuture<String> lookUpHostName() {
+        return CompletableFuture.supplyAsync(JvmEnvironment::hostName, Work.STATUS);
+    }
 
-        private static String find() {
-            try {
-                return InetAddress.getLocalHost().getCanonicalHostName();
-            } catch (UnknownHostException _) {
-                return "<NA>";
-            }
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getCanonicalHostName();
+        } catch (UnknownHostException _) {
+            return UNKNOWN;
         }
     }
 }

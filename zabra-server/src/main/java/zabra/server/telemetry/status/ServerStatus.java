@@ -11,8 +11,8 @@ import zabra.tree.watch.WatchSummary;
 
 /**
  * The status of a server, which four-letter words, the admin server, JMX, Prometheus and the health
- * pages all read. Any thread. Each answer is consistent in itself. Only the methods about files
- * wait for the disk.
+ * pages all read. Any thread. Each answer is consistent in itself. No method waits for a disk or a
+ * name server: it returns what a background task has found last.
  */
 public interface ServerStatus {
     /**
@@ -135,6 +135,9 @@ public interface ServerStatus {
 
     /** The newest snapshot on disk; empty if there is none. */
     Optional<SnapshotFile> lastSnapshot();
+
+    /** The name of this machine; {@link JvmEnvironment#UNKNOWN} until the name server answers. */
+    String hostName();
 
     /** The client port; -1 for none. */
     int clientPort();

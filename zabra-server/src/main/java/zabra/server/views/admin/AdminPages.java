@@ -159,7 +159,7 @@ public final class AdminPages implements HttpPage {
             case CONNECTIONS -> server.connections();
             case DIRS -> server.dirs();
             case DUMP -> server.dump();
-            case ENVIRONMENT -> JvmEnvironment.environment();
+            case ENVIRONMENT -> JvmEnvironment.environment(status);
             case GET_TRACE_MASK -> Map.of("tracemask", traceMask.get());
             case HASH -> server.hash();
             case INITIAL_CONFIGURATION -> Map.of("initial_configuration", config.file());

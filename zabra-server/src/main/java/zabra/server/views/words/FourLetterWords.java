@@ -93,7 +93,7 @@ public final class FourLetterWords {
             case MNTR -> MonitorReport.mntr(status);
             case DIRS -> ServerReport.dirs(status);
             case DUMP -> DumpReport.dump(status);
-            case ENVI -> ServerReport.envi();
+            case ENVI -> ServerReport.envi(status);
             case HASH -> DumpReport.hash(status);
             case WCHS -> WatchReport.summary(status.watchSummary());
             case WCHC -> WatchReport.bySession(status.watchedPathsBySession());

@@ -109,9 +109,9 @@ final class ServerReport {
                 .collect(Collectors.joining("|"));
     }
 
-    static String envi() {
+    static String envi(ServerStatus status) {
         StringBuilder out = new StringBuilder(2000).append("Environment:\n");
-        JvmEnvironment.environment()
+        JvmEnvironment.environment(status)
                 .forEach((key, value) -> out.append(key).append('=').append(value).append('\n'));
         return out.toString();
     }

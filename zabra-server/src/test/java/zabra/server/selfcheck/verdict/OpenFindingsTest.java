@@ -11,6 +11,7 @@ import zabra.admin.reports.ServerFacts;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Membership;
+import zabra.server.run.SystemClock;
 
 /** Server 1 cannot restart, server 2 has a slow disk, and server 3 is down. */
 final class OpenFindingsTest {
@@ -18,7 +19,8 @@ final class OpenFindingsTest {
     private String role = "leader";
     private List<String> accepted = List.of();
     private int surveys;
-    private final OpenFindings findings = new OpenFindings(this::own, this::survey);
+    private final OpenFindings findings =
+            new OpenFindings(this::own, this::survey, new SystemClock());
 
     private ServerFacts own() {
         return facts(1, role, FindingKind.RESTART_FAILS);

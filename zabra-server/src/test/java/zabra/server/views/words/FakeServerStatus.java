@@ -178,6 +178,11 @@ final class FakeServerStatus implements ServerStatus {
     }
 
     @Override
+    public String hostName() {
+        return "localhost";
+    }
+
+    @Override
     public long dataDirBytes() {
         return 478;
     }
