@@ -2,6 +2,8 @@ package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -119,6 +121,37 @@ final class CertificateChangeTest {
             awaitStatus("capacity-client-refused");
             assertThat(site.write(2, 1)).isEqualTo(ErrorCode.OK);
         }
+    }
+
+    @Test
+    void theStatusAndTheCheckNameAnAuthorityThatEnds() throws Exception {
+        X509Bundle authority =
+                new CertificateBuilder()
+                        .ecp256()
+                        .subject("CN=ending")
+                        .setIsCertificateAuthority(true)
+                        .notBefore(Instant.now().minus(Duration.ofDays(365)))
+                        .notAfter(Instant.now().plus(Duration.ofDays(3)))
+                        .buildSelfSigned();
+        X509Bundle server =
+                new CertificateBuilder()
+                        .ecp256()
+                        .subject("CN=server")
+                        .addSanIpAddress("127.0.0.1")
+                        .notAfter(Instant.now().plus(Duration.ofDays(365)))
+                        .buildIssuedBy(authority);
+        for (int sid = 1; sid <= 3; sid++) {
+            Path own = home.resolve("tls" + sid);
+            Files.writeString(own.resolve("tls.key"), server.getPrivateKeyPEM());
+            Files.writeString(own.resolve("tls.crt"), server.getCertificatePEM());
+            Files.writeString(own.resolve("ca.crt"), authority.getCertificatePEM());
+        }
+        site.start("");
+
+        String text = "The certificate of the trusted authority CN=ending, valid until";
+        assertThat(awaitStatus(text)).contains("capacity-certificate");
+        assertThat(site.servers.runLocally("check").out().replaceAll("\\s+", " "))
+                .containsPattern(text + " \\S+ expires soon");
     }
 
     @Test

@@ -97,25 +97,30 @@ final class ConfigCheck {
 
     private void certificates(ServerConfig config) {
         try {
-            Instant now = Instant.now();
-            for (X509Certificate certificate : ConfigSummary.certificates(config)) {
-                String which = "The certificate " + Certificates.describe(certificate);
-                Instant end = certificate.getNotAfter().toInstant();
-                if (end.isBefore(now)) {
-                    report.add(FindingKind.CERTIFICATE_EXPIRED.found(which + ", has expired."));
-                } else if (certificate.getNotBefore().toInstant().isAfter(now)) {
-                    report.add(FindingKind.CERTIFICATE_EARLY.found(which + ", is not valid yet."));
-                } else if (end.isBefore(now.plus(SOON))) {
-                    report.add(FindingKind.CERTIFICATE_EXPIRES.found(which + ", expires soon."));
-                } else {
-                    report.add(FindingKind.CERTIFICATE_GOOD.fine(which + ", can be read."));
-                }
-            }
+            ConfigSummary.certificates(config)
+                    .forEach(each -> validity(each, Certificates.describe(each)));
+            ConfigSummary.signers(config)
+                    .forEach(each -> validity(each, Certificates.describeSigner(each)));
             for (String fault : ConfigSummary.faults(config)) {
                 report.add(FindingKind.CERTIFICATE_REFUSED.found(fault));
             }
         } catch (TlsException e) {
             report.add(FindingKind.CERTIFICATE_UNREADABLE.found(e.getMessage()));
+        }
+    }
+
+    private void validity(X509Certificate certificate, String described) {
+        String which = "The certificate " + described;
+        Instant now = Instant.now();
+        Instant end = certificate.getNotAfter().toInstant();
+        if (end.isBefore(now)) {
+            report.add(FindingKind.CERTIFICATE_EXPIRED.found(which + ", has expired."));
+        } else if (certificate.getNotBefore().toInstant().isAfter(now)) {
+            report.add(FindingKind.CERTIFICATE_EARLY.found(which + ", is not valid yet."));
+        } else if (end.isBefore(now.plus(SOON))) {
+            report.add(FindingKind.CERTIFICATE_EXPIRES.found(which + ", expires soon."));
+        } else {
+            report.add(FindingKind.CERTIFICATE_GOOD.fine(which + ", can be read."));
         }
     }
 

@@ -61,6 +61,15 @@ public final class ConfigSummary {
         return certificates;
     }
 
+    /** The trusted authorities above the {@link #certificates}, each once. */
+    static Set<X509Certificate> signers(ServerConfig config) throws TlsException {
+        Set<X509Certificate> signers = new LinkedHashSet<>();
+        for (TlsOptions port : config.tlsPorts()) {
+            signers.addAll(TlsContext.read(port).signers());
+        }
+        return signers;
+    }
+
     /**
      * The reasons why other servers would reject this server's certificate.
      *
