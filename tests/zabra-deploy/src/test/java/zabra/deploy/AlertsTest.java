@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 
@@ -42,6 +43,19 @@ final class AlertsTest {
                 + " server-details-unknown backup-store-unknown backup-unknown"
                 + " ensemble-zone-unknown setting-ignored";
 
+    private static final String PLAIN = "chart/zabra/files/alerts.yaml";
+
+    /** Matches the findings that move to the next leader. */
+    private static final String OF_THE_LEADER =
+            "ensemble-(?!contradiction).*|backup-.*|capacity-connections"
+                    + "|server-(down|outside|no-member|lags|late|memory-full)";
+
+    /** The other metrics that the rules read. */
+    private static final String COUNTERS =
+            "looking_count fsynctime_count slow_disk_handover_count snapshot_error_count"
+                    + " snapshots_given_up_count connection_rejected damage_unrepaired"
+                    + " memory_stored_ratio";
+
     private static final String LEADS = "0 is_leader 1, 0 quorum_size 3, ";
 
     /** A series has the number of its pod, then a metric with its value, or the id of a finding. */
@@ -51,8 +65,10 @@ final class AlertsTest {
             value = {
                 "0 is_serving 1, 0 is_leader 0|",
                 "0 is_serving 0, 0 is_leader 0|ZabraNoLeader:critical",
-                "0 is_serving 1, 0 is_leader 0, 0 quorum_size 3|ZabraNoLeader:critical",
-                "0 up 0|ZabraNoLeader:critical",
+                "0 up 1, 0 is_serving 0, 0 is_leader 0, 0 quorum_size 3|ZabraNoLeader:critical",
+                "0 up 0, 1 up 1, 1 is_serving 1, 1 is_leader 0, 1 quorum_size"
+                        + " 3|ZabraScrapeFails:warning",
+                "0 up 0|ZabraNoLeader:critical ZabraScrapeFails:warning",
                 LEADS + "observer-0 server-not-serving|ZabraServerNotServing:warning",
                 LEADS + "0 ensemble-at-risk|ZabraOneFailureFromDown:warning",
                 LEADS + "1 server-disk-slow, 1 fsync_running_ms 14000|ZabraDiskHangs:warning",
@@ -112,6 +128,102 @@ final class AlertsTest {
         check(RULES, file(tests));
     }
 
+    /**
+     * Two ensembles have the same servers. One of them has every fault, and its leader changes with
+     * a gap, to a server in another zone. Later a certificate expires.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachAlertHasTheLabelsOfItsEnsembleAndStays(boolean chart) throws Exception {
+        JsonNode groups =
+                chart
+                        ? groups(RULES)
+                        : Deploy.YAML.readTree(Deploy.path(PLAIN).toFile()).path("groups");
+        ObjectNode test = Deploy.YAML.createObjectNode().put("interval", "1m");
+        addFaults(test.putArray("input_series"));
+        String firing = "ALERTS{alertstate=\"firing\"}";
+        String ours = "ALERTS{job=\"zabra\", namespace=\"default\", team=\"default\"%s}";
+        expect(
+                test,
+                "group by (alertname) (last_over_time(%s[2h]))".formatted(firing),
+                "100m",
+                groups.findValuesAsText("alert").stream()
+                        .distinct()
+                        .map("{alertname=\"%s\"}"::formatted)
+                        .toList());
+        expect(
+                test,
+                "last_over_time(ALERTS[2h]) unless last_over_time(%s[2h])"
+                        .formatted(ours.formatted(chart ? ", ensemble=\"zabra\"" : "")),
+                "100m",
+                List.of());
+        for (int minute = 66; minute <= 90; minute++) {
+            expect(test, firing + " offset 1m unless " + firing, minute + "m", List.of());
+        }
+        expect(
+                test,
+                "group by (severity) (ALERTS{alertstate=\"firing\", key=\"certificate\"})",
+                "80m",
+                List.of("{severity=\"warning\"}", "{severity=\"critical\"}"));
+        check(groups, file(List.of(test)));
+    }
+
+    /**
+     * The leader changes in minute 70, the certificate expires in minute 80, and none leads in 95.
+     */
+    private static void addFaults(ArrayNode input) {
+        for (int pod = 0; pod < 3; pod++) {
+            addSeries(input, "up{", "default", pod, pod == 2 ? "0x100" : "1x100");
+            addSeries(input, "up{", "other", pod, "1x100");
+        }
+        addSeries(input, "is_serving{", "default", 0, "1x94 0x5");
+        addSeries(input, "is_serving{", "other", 0, "1x100");
+        Stream.of(COUNTERS.split(" ", -1))
+                .forEach(name -> addSeries(input, name + "{", "default", 1, "1+1x100"));
+        addSeries(input, "fsynctime_sum{", "default", 1, "0+500x100");
+        for (FindingKind kind : FindingKind.values()) {
+            String name = finding(kind, kind.severity());
+            if (kind == FindingKind.CAPACITY_CERTIFICATE) {
+                addSeries(input, name, "default", 1, "1x79 stale");
+                addSeries(input, finding(kind, Severity.BLOCKER), "default", 1, "_x80 1x20");
+            } else if (kind.id().matches(OF_THE_LEADER)) {
+                addSeries(input, name, "default", 0, "1x69 stale");
+                addSeries(input, name, "default", 1, "_x72 1x28");
+            } else if (kind.scope() == FindingKind.Scope.STATUS) {
+                addSeries(input, name, "default", 1, "1x69 stale 1x29");
+            }
+        }
+    }
+
+    private static void addSeries(
+            ArrayNode input, String start, String namespace, int pod, String values) {
+        String labels =
+                "job='zabra', namespace='%1$s', team='%1$s', pod='zabra-%2$d',"
+                        + " instance='%1$s-%2$d', zone='%2$d'}";
+        input.addObject()
+                .put("series", start + labels.formatted(namespace, pod))
+                .put("values", values);
+    }
+
+    /** Leaves the braces open. */
+    private static String finding(FindingKind kind, Severity severity) {
+        return "finding{id=\"%s\", severity=\"%s\", ".formatted(kind.id(), severity.word());
+    }
+
+    @Test
+    void anEnsembleWithoutPodsStillHasItsName() throws Exception {
+        check(
+                RULES,
+                file(
+                        List.of(
+                                test(
+                                        "of-another-release up 1",
+                                        "alertname, namespace, ensemble",
+                                        List.of(
+                                                "{alertname='ZabraNoLeader', namespace='default',"
+                                                        + " ensemble='zabra'}")))));
+    }
+
     /** Users have written silences for this label. */
     @Test
     void releasedAlertsKeepTheirKey() throws Exception {
@@ -152,14 +264,20 @@ final class AlertsTest {
                                 .toList());
     }
 
+    private static JsonNode groups(String values) {
+        return Deploy.find(Chart.render(Chart.NEW_CLUSTER, values), "PrometheusRule", "zabra")
+                .at("/spec/groups");
+    }
+
     private void check(String values, JsonNode tests) throws Exception {
+        check(groups(values), tests);
+    }
+
+    private void check(JsonNode groups, JsonNode tests) throws Exception {
         Optional<Path> promtool = promtool();
         assumeThat(promtool).as("promtool").isPresent();
         ObjectNode rules = Deploy.YAML.createObjectNode();
-        rules.set(
-                "groups",
-                Deploy.find(Chart.render(Chart.NEW_CLUSTER, values), "PrometheusRule", "zabra")
-                        .at("/spec/groups"));
+        rules.set("groups", groups);
         Deploy.YAML.writeValue(directory.resolve("rules.yaml").toFile(), rules);
         Path test = directory.resolve("test.yaml");
         Deploy.YAML.writeValue(test.toFile(), tests);
@@ -198,20 +316,21 @@ final class AlertsTest {
             String[] words = one.split(" ", -1);
             String name =
                     FindingKind.of(words[1])
-                            .map(kind ->
-                                    "finding{id=\"%s\", severity=\"%s\", "
-                                            .formatted(kind.id(), kind.severity().word()))
+                            .map(kind -> finding(kind, kind.severity()))
                             .orElse(words[1] + "{");
             input.addObject()
                     .put("series", name + "namespace=\"default\", pod=\"zabra-" + words[0] + "\"}")
                     .put("values", (words.length > 2 ? words[2] : "1") + "x70");
         }
-        ObjectNode firing = test.putArray("promql_expr_test").addObject();
-        firing.put("expr", "group by (" + labels + ") (ALERTS{alertstate=\"firing\"})");
-        firing.put("eval_time", LATE);
-        ArrayNode samples = firing.putArray("exp_samples");
-        expected.forEach(each -> samples.addObject().put("labels", each).put("value", 1));
+        expect(test, "group by (" + labels + ") (ALERTS{alertstate=\"firing\"})", LATE, expected);
         return test;
+    }
+
+    private static void expect(ObjectNode test, String query, String time, List<String> expected) {
+        ObjectNode result = test.withArrayProperty("promql_expr_test").addObject();
+        ArrayNode samples =
+                result.put("expr", query).put("eval_time", time).putArray("exp_samples");
+        expected.forEach(each -> samples.addObject().put("labels", each).put("value", 1));
     }
 
     private static Optional<Path> promtool() {

@@ -43,6 +43,12 @@ final class MonitoringTest {
                     "rate",
                     "increase",
                     "absent",
+                    "absent_over_time",
+                    "max_over_time",
+                    "on",
+                    "namespace",
+                    // Prometheus makes this series itself.
+                    "up",
                     "floor",
                     "and",
                     "or",
@@ -196,12 +202,15 @@ final class MonitoringTest {
         for (JsonNode rule : rules()) {
             Set<String> fields = new TreeSet<>();
             rule.fieldNames().forEachRemaining(fields::add);
-            assertThat(fields).isSubsetOf("alert", "expr", "for", "labels", "annotations");
+            assertThat(fields)
+                    .isSubsetOf("alert", "expr", "for", "keep_firing_for", "labels", "annotations");
             assertThat(rule.path("alert").asText()).matches("Zabra[A-Za-z]+");
             assertThat(rule.path("for").asText("0s")).matches("\\d+[smh]");
             assertThat(rule.at("/labels/severity").asText())
                     .isIn(
-                            rule.path("expr").asText().matches("(max [^{]*)?finding\\{.*")
+                            rule.path("expr")
+                                            .asText()
+                                            .matches("(max [^{]*_over_time\\()?finding\\{.*")
                                     ? List.of("")
                                     : List.of("warning", "critical"));
             assertThat(rule.at("/annotations/summary").asText()).endsWith(".");
