@@ -444,6 +444,22 @@ test("nothing stays green while two servers are frozen, also if its own is one o
   }
 });
 
+test("no yes and no ok stays without a connection", async () => {
+  const yes = page.getByText(/May stop now|would restart as it runs/);
+  await open("overview");
+  await see("May stop now", `Server ${other.id}`);
+  await see("would restart as it runs");
+  await page.route("**/api/*", (route) => route.abort());
+  try {
+    await page.getByRole("heading", { name: "Unknown", exact: true }).waitFor();
+    assert.deepEqual(await yes.allTextContents(), []);
+    await see("Unknown whether it may stop", `Server ${other.id}`);
+  } finally {
+    await page.unroute("**/api/*");
+  }
+  await see("May stop now", `Server ${other.id}`);
+});
+
 test("follows a killed leader, a lost quorum and the end of its own server", async () => {
   await open("overview");
   await see("Healthy");

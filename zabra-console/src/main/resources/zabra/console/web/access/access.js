@@ -15,7 +15,7 @@ export function Access() {
     staleNotice(result),
     loaded(result, (report) => [
       report.problems.map((problem) => notice("warn", capitalize(visible(problem)))),
-      card("Rules", rulesState(report), report.enforced ? rulesText(report.enforced) : noRules()),
+      card("Rules", rulesState(report, !result.error), report.enforced ? rulesText(report.enforced) : noRules()),
       (report.enforced || report.refused.rows.length > 0) &&
         refusals("Refused", "since the last apply or restart", report.refused),
       report.rehearsed && [
@@ -32,12 +32,12 @@ const noRules = () => empty("No rules are in force", "Only ACLs protect the tree
 /** @param {string} text */
 const rulesText = (text) => pre({ class: "data", tabIndex: 0 }, visible(text));
 
-/** @param {AccessReport} report */
-function rulesState({ enforced, revertsInMillis, reverted }) {
+/** @param {AccessReport} report @param {boolean} current whether the last call has succeeded */
+function rulesState({ enforced, revertsInMillis, reverted }, current) {
   if (revertsInMillis >= 0) return badge("warn", `on trial: they revert in ${duration(revertsInMillis)}`);
   return [
     reverted > 0 && `the last change was reverted at ${moment(reverted)}`,
-    enforced && badge("good", "confirmed"),
+    enforced && current && badge("good", "confirmed"),
   ];
 }
 

@@ -61,7 +61,10 @@ export function Limits({ server, query }) {
             ],
             [
               "Mode",
-              (limit) => (limit.mode === "enforce" ? badge("good", "Enforced") : badge("plain", "Only reports")),
+              (limit) =>
+                limit.mode === "enforce"
+                  ? badge(result.error ? "plain" : "good", "Enforced")
+                  : badge("plain", "Only reports"),
             ],
             [
               "",

@@ -15,8 +15,11 @@ const MODES = {
   unknown: ["plain", "Unknown"],
 };
 
-/** @param {{member: Member, server: Server, confirmed: boolean}} props `confirmed`: a quorum has just answered */
-export function MemberCard({ member, server, confirmed }) {
+/**
+ * `recent`: the server has just answered. `confirmed`: so has a quorum.
+ * @param {{member: Member, server: Server, recent: boolean, confirmed: boolean}} props
+ */
+export function MemberCard({ member, server, recent, confirmed }) {
   const { id, counters: report, behind } = member;
   const [tone, mode] = MODES[member.mode] ?? MODES.unknown;
   const rate = useRequestRate(report);
@@ -46,12 +49,13 @@ export function MemberCard({ member, server, confirmed }) {
         behind === undefined || member.mode === "leader" ? "–" : whole(behind),
       ),
     }),
-    p({ class: "muted", title: member.stopFindings.join(", ") }, mayStop(member)),
+    p({ class: "muted", title: member.stopFindings.join(", ") }, mayStop(member, recent)),
   );
 }
 
-/** @param {Member} member */
-function mayStop({ mayStop: answer, stopFindings, excused }) {
+/** @param {Member} member @param {boolean} recent an old yes does not count */
+function mayStop({ mayStop: last, stopFindings, excused }, recent) {
+  const answer = recent || last === "no" ? last : "unknown";
   if (answer === "yes" && stopFindings.length > 0) return "May stop now, with an outage";
   if (answer === "yes") return excused ? "May stop now, partly unchecked" : "May stop now";
   return answer === "no" ? "Must not stop now" : "Unknown whether it may stop";

@@ -27,6 +27,7 @@ export function Overview({ server }) {
   return loaded(result, (report) => {
     const { servers, totals } = report;
     const confirmed = recent && report.quorum;
+    const findings = report.findings.filter((each) => recent || each.severity !== "ok");
     const tone = recent || report.severity === "critical" ? TONES[report.severity] : "plain";
     const [title, text] = recent
       ? [report.title, report.summary]
@@ -47,9 +48,9 @@ export function Overview({ server }) {
       server.mode !== "standalone" &&
         div(
           "members",
-          servers.map((member) => h(MemberCard, { key: member.id, member, server, confirmed })),
+          servers.map((member) => h(MemberCard, { key: member.id, member, server, recent, confirmed })),
         ),
-      findingsCard(report.findings, outlook.value?.capacity ?? [], confirmed),
+      findingsCard(findings, outlook.value?.capacity ?? [], confirmed),
       div("row spread heading", h2("", "The last five minutes"), charts.length > 1 && legend(charts)),
       div(
         "history",
