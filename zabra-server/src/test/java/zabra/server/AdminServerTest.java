@@ -108,7 +108,7 @@ final class AdminServerTest {
 
     @Test
     void aScriptSeesTheSnapshotThatItHasJustTaken() throws Exception {
-        try (ZabraServer server = start();
+        try (ZabraServer server = ZabraServer.start(open(config()));
                 WireClient client = WireClient.open(server.clientPort())) {
             client.create("/a", 0);
             ask(server, "GET", "/snapshot?streaming=false", SUPER, new byte[0]);

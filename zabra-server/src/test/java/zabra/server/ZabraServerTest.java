@@ -201,12 +201,13 @@ final class ZabraServerTest {
                             "zk_cnt_readlatency",
                             "zk_cnt_updatelatency");
             assertThat(ask(server, "srst")).isEqualTo("Server stats reset.\n");
-            // The replica and the garbage collector may have had a turn since.
+            // The replica and the garbage collector may have had a turn, and time has passed.
             assertThat(aboveZero(server))
                     .filteredOn(name ->
                             !name.endsWith("_prep_processor_queue_size")
                                     && !name.contains("_memory_")
                                     && !name.equals("zk_inbox_size")
+                                    && !name.equals("zk_dirs_age_ms")
                                     && !name.equals("zk_heap_in_use_ratio"))
                     .isSubsetOf(GAUGES);
         }
