@@ -87,8 +87,11 @@ public record Finding(
         if (severity == Severity.OK) {
             return StopRule.NONE;
         }
-        return FindingKind.of(id)
-                .map(FindingKind::stop)
+        if (severity == Severity.BLOCKER && is(FindingKind.CAPACITY_CERTIFICATE)) {
+            // The clients that a restart disconnects could not return past an expired certificate.
+            return StopRule.DOUBTS;
+        }
+        return FindingKind.of(id).map(FindingKind::stop)
                 .orElse(severity == Severity.BLOCKER ? StopRule.UNKNOWN : StopRule.NONE);
     }
 

@@ -294,7 +294,7 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a certificate ends soon. An expired certificate is critical",
+            "a certificate ends soon. An expired certificate is critical, and its server gets no yes",
             "Renew it. The server loads the new files without a restart."),
     CAPACITY_CLIENT_CERTIFICATE(
             "capacity-client-certificate",

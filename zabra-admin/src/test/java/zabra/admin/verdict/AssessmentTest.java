@@ -447,6 +447,15 @@ final class AssessmentTest {
     }
 
     @Test
+    void onlyAnExpiredCertificateTakesItsServersYesAway() {
+        Finding ending = FindingKind.CAPACITY_CERTIFICATE.found("It ends.", "");
+        server(2).own = ending;
+        assertThat(assess().servers()).allMatch(one -> one.stop().isYes());
+        server(2).own = ending.as(Finding.Severity.BLOCKER);
+        assertThat(assess().servers()).allMatch(one -> one.stop().isYes() == (one.id() != 2));
+    }
+
+    @Test
     void hangingDisksOfAQuorumAreCritical() {
         for (long sid : List.of(2L, 3L)) {
             assertThat(assess().quorum()).isTrue();
