@@ -378,22 +378,6 @@ public final class Network {
         }
     }
 
-    /** All connections repeat their lost packets now, as if each timer of TCP had just ended. */
-    public void repeatLostPackets() {
-        sockets().forEach(socket -> time.after(delay(), socket::repeat));
-    }
-
-    /** When the last connection between these hosts repeats what a cut has lost; may be past. */
-    public long repeatsUntilMillis(List<String> hosts) {
-        return sockets().stream()
-                        .filter(each -> hosts.contains(each.owner().host()))
-                        .filter(each -> hosts.contains(each.remoteHost()))
-                        .mapToLong(Socket::repeatMicros)
-                        .max()
-                        .orElse(0)
-                / 1_000;
-    }
-
     void heldUntil(String from, String to, long micros) {
         heldUntilMicros.merge(new Path(from, to), micros, Math::max);
     }

@@ -357,18 +357,10 @@ public final class Socket {
                     if (repeatMicros == due && !closed && isBlocked()) {
                         repeatAfter(Math.min(2 * micros, REPEAT_MICROS_MAX));
                     } else if (repeatMicros == due) {
-                        repeat();
+                        repeatMicros = 0;
+                        pump();
                     }
                 });
-    }
-
-    void repeat() {
-        repeatMicros = 0;
-        pump();
-    }
-
-    long repeatMicros() {
-        return repeatMicros;
     }
 
     /** A frozen process reads nothing, so its bytes fill the sender's buffer until now. */
