@@ -220,7 +220,7 @@ final class Outages {
         boolean wasInTrouble = place.sinceMicros < sentMicros;
         long idleMicros = wasInTrouble ? queuedMicros : 0;
         noticeEnsemble();
-        // A working session that the rate has kept from asking shows nothing about that time.
+        // If the rate limit has held this healthy session back, that time is no outage.
         long unaskedMicros =
                 sentMicros - ensemble.sinceMicros - Pacer.STALL_MICROS - AwakeClock.TICK_MICROS;
         ensemble.end(writes, wasInTrouble || unaskedMicros < 0 ? idleMicros : unaskedMicros);

@@ -132,8 +132,8 @@ final class Failover {
     }
 
     /**
-     * The leader was silent, or this server has stood still, as the leader's machine may do, too.
-     * Of two long silences, the shorter one is what has recurred.
+     * Records a silence of the leader, or a pause of this server. After two long ones, the timeout
+     * becomes twice the shorter. A pause counts because the leader's machine may pause, too.
      */
     void noteSilence(long millis) {
         if (!isOn()

@@ -34,7 +34,7 @@ public interface Check {
      */
     default void epochs(Ledger ledger, long accepted, long current) {}
 
-    /** A member takes back all after {@code zxid}, or puts a state of it in its history's place. */
+    /** A member truncates its log after {@code zxid}, or installs a snapshot of {@code zxid}. */
     default void cutting(Ledger ledger, long zxid) {}
 
     /** A member without data has heard that no voter has any, and votes from now on. */

@@ -78,7 +78,7 @@ final class StateLock implements Closeable {
         }
     }
 
-    /** The note outlives the process at once, and a power failure after {@link #sync}. */
+    /** The note survives a kill when this returns, and a power failure after {@link #sync}. */
     void write(StateFile.Note note) throws IOException {
         String json = JsonRecords.write(note).toString();
         ByteBuffer bytes =
