@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import zabra.bench.canary.Probe.Action;
+import zabra.protocol.ErrorCode;
 
 /** Joins the parts that count and measure. They begin with the history of the earlier runs. */
 final class Observations {
@@ -18,6 +20,7 @@ final class Observations {
     final Tally tally;
 
     private final Canary.Plan plan;
+    private final Probes probes;
     private final Consumer<Event> events;
     private final Timeline timeline;
     private final Findings findings;
@@ -26,9 +29,12 @@ final class Observations {
     /** Why the canary cannot speak for the whole ensemble, as it has last said. */
     private Optional<String> announced = Optional.empty();
 
+    private boolean hasWritten;
+
     Observations(Canary.Plan plan, Probes probes, Host host, Consumer<Event> events) {
         History past = plan.past();
         this.plan = plan;
+        this.probes = probes;
         this.events = events;
         clock = new AwakeClock(host, past.span());
         long resolutionMicros = Outages.OUTAGE_MICROS_MIN + Pacer.blindMicros(plan.rate());
@@ -51,6 +57,38 @@ final class Observations {
         if (past.hasBegun()) {
             timeline.mark(
                     Timeline.PAUSED, 1_000 * past.span().durationMillis(), clock.elapsedMicros());
+        }
+    }
+
+    /** Whether a write of this run was acknowledged. */
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
+    /** A request for the voters or the predecessors, if one is due. It must follow a write. */
+    Optional<Probe> question() {
+        return voters.plan(probes).or(predecessors::plan);
+    }
+
+    /**
+     * Counts the answers of a round, and ends the wait of the seat's place if they show a write.
+     *
+     * @param queuedMicros how long the seat had waited for this turn
+     */
+    void onAnswers(Seat seat, Checker.Round round, List<Answer> answers, long queuedMicros) {
+        tally.count(answers);
+        long writes = answers.stream().filter(answer -> answer.succeeded(Action.SET)).count();
+        hasWritten |= writes > 0;
+        // If the znode is gone, the servers work, and the checker finds the reason.
+        boolean isGone =
+                round.floor() != null
+                        && answers.stream()
+                                .anyMatch(answer ->
+                                        answer.action() == Action.SET
+                                                && answer.code() == ErrorCode.NONODE);
+        boolean isServed = writes > 0 || isGone || Checker.hasPassedBarrier(answers);
+        if (isServed && seat.place != null && !seat.isLeaving) {
+            outages.onServed(seat.place, writes, seat.sentMicros, queuedMicros);
         }
     }
 
