@@ -54,7 +54,7 @@ final class StateLock implements Closeable {
                             StandardOpenOption.CREATE,
                             StandardOpenOption.READ,
                             StandardOpenOption.WRITE);
-            taken = channel.tryLock() == null ? null : new StateLock(file, channel);
+            taken = tryLock(channel, file) ? new StateLock(file, channel) : null;
             return Optional.ofNullable(taken);
         } finally {
             if (taken == null) {
@@ -63,6 +63,18 @@ final class StateLock implements Closeable {
                 }
                 LOCKED.remove(file);
             }
+        }
+    }
+
+    /** The system's own message names no file. */
+    private static boolean tryLock(FileChannel channel, Path file) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot lock %s: %s. With --state, name a file on a file system that has locks"
+                            .formatted(file, e.getMessage()),
+                    e);
         }
     }
 
