@@ -55,8 +55,8 @@ public final class Canary {
         probes = new Probes(plan.znode(), plan.run());
         seen = new Observations(plan, probes, host, events);
         clock = seen.clock;
-        seats = new Seats(plan.servers(), host, this::later, seen, new SeatListener());
         pacer = new Pacer(plan.rate(), clock);
+        seats = new Seats(plan.servers(), host, this::later, pacer, seen, new SeatListener());
         checker = new Checker(probes, seen.verdict, seats.numbers(), plan.remembered());
         turns = new Turns(seats, pacer, seen, this::later, () -> checker, this::send);
         refusals = new Refusals(plan.znode(), seen, this::fail);
@@ -151,7 +151,6 @@ public final class Canary {
     private final class SeatListener implements Seats.Listener {
         @Override
         public void onConnected(Seat seat) {
-            pacer.onSessions(plan.servers().size() + 2, seats.shortestTimeoutMicros());
             if (seat.place != null && seat.place != seen.outages.application) {
                 seen.voters.onSession(seat.place.name, seat.session.id());
                 products.onConnected();

@@ -86,7 +86,8 @@ final class Pacer {
         askedMicros = Long.MAX_VALUE;
     }
 
-    private long micros(int requests) {
+    /** How long the share of the further requests takes to pay for so many. */
+    long micros(int requests) {
         return (long)
                 (1e6 * requests / Math.max(FURTHER_SHARE * rate - pings, FURTHER_SHARE_MIN * rate));
     }

@@ -9,10 +9,13 @@ import zabra.client.SessionState;
 
 /**
  * Opens the sessions, and replaces those that end. One session stays at each server, and one moves
- * as an application's does. Every ten seconds a visitor takes a ticket and leaves.
+ * as an application's does. Every ten seconds a visitor takes a ticket and leaves. At a low rate the visitors come less often.
  */
 final class Seats {
     private static final long VISIT_MICROS = 10_000_000;
+
+    /** The rate must allow so many checks between two visits, or visitors would use it up. */
+    private static final int REQUESTS_PER_VISIT = 20;
 
     /** So seldom a visitor lets its session expire. The others close it. */
     private static final int VISITS_PER_EXPIRY = 30;
@@ -32,6 +35,7 @@ final class Seats {
     private final List<String> servers;
     private final Host host;
     private final Scheduler scheduler;
+    private final Pacer pacer;
     private final Observations seen;
     private final Listener listener;
     private final TreeMap<Integer, Seat> seats = new TreeMap<>();
@@ -45,11 +49,13 @@ final class Seats {
             List<String> servers,
             Host host,
             Scheduler scheduler,
+            Pacer pacer,
             Observations seen,
             Listener listener) {
         this.servers = servers;
         this.host = host;
         this.scheduler = scheduler;
+        this.pacer = pacer;
         this.seen = seen;
         this.listener = listener;
     }
@@ -132,7 +138,7 @@ final class Seats {
         if (!isClosed) {
             open(null);
             seen.voters.askAgain();
-            scheduler.later(VISIT_MICROS, this::visit);
+            scheduler.later(Math.max(VISIT_MICROS, pacer.micros(REQUESTS_PER_VISIT)), this::visit);
         }
     }
 
@@ -172,6 +178,7 @@ final class Seats {
             long timeoutMicros = 1_000L * seat.session.timeoutMillis();
             shortestTimeoutMicros = Math.min(shortestTimeoutMicros, timeoutMicros);
             longestTimeoutMicros = Math.max(longestTimeoutMicros, timeoutMicros);
+            pacer.onSessions(servers.size() + 2, shortestTimeoutMicros);
             seat.readyMicros = seen.clock.awakeMicros();
             listener.onConnected(seat);
         } else if (wasConnected && !seat.isLeaving) {
