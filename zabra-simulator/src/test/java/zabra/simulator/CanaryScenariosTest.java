@@ -11,9 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.bench.canary.Canary;
 import zabra.bench.canary.Event;
 import zabra.bench.canary.Gap;
+import zabra.bench.canary.Guarantee;
 import zabra.bench.canary.History;
 import zabra.bench.canary.Result;
 import zabra.bench.canary.Summary;
@@ -62,6 +64,7 @@ final class CanaryScenariosTest {
 
         List<String> servers = SERVERS;
         String znode = "/canary/place-1";
+        int rate = 20;
         CanaryProcess process;
         int processes;
 
@@ -73,7 +76,7 @@ final class CanaryScenariosTest {
         void start(CanaryProcess.Stored stored) {
             String run = "run" + ++processes;
             var plan =
-                    new Canary.Plan(servers, znode, run, 20, stored.lastWrites(), stored.history());
+                    new Canary.Plan(servers, znode, run, rate, stored.lastWrites(), stored.history());
             process =
                     new CanaryProcess(
                             ensemble.world(), plan, Duration.ofSeconds(30), 0, events::add);
@@ -272,7 +275,7 @@ final class CanaryScenariosTest {
                 List.of(follower.name() + ":1", follower.name() + ":2", follower.name() + ":3");
         site.start(NEW);
         site.settle();
-        assertThat(site.summary().gaps())
+        assertThat(site.summary().limits())
                 .singleElement()
                 .matches(gap -> gap.gap() == Gap.ENSEMBLE && gap.message().contains("only 1"));
         assertThat(site.events).hasAtLeastOneElementOfType(Event.Notice.class);
@@ -280,6 +283,38 @@ final class CanaryScenariosTest {
         site.ensemble.run(6_000);
         assertThat(site.summary().at().servers().getFirst().outages()).isOne();
         assertThat(site.summary().at().ensemble().outages()).isZero();
+        assertThat(site.end()).isEqualTo(Result.HELD);
+        Summary summary = site.summary();
+        assertThat(summary.found().guarantees())
+                .filteredOn(each -> summary.result(each) != Result.HELD)
+                .extracting(Summary.Checked::guarantee)
+                .containsExactly(Guarantee.SAME_DATA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5, 20})
+    void aHealthyEnsemblePassesAtAnyMomentOfASlowRun(int rate) {
+        for (List<String> servers : List.of(SERVERS, SERVERS.subList(0, 1))) {
+            Site site = new Site(rate);
+            site.rate = rate;
+            site.servers = servers;
+            site.start(NEW);
+            site.settle();
+            for (; !site.summary().gaps().isEmpty(); site.ensemble.run(20_000 / rate)) {
+                assertThat(site.summary().hasPassed()).as("%s", site.summary().gaps()).isTrue();
+                assertThat(site.summary().result()).isEqualTo(Result.INCOMPLETE);
+            }
+        }
+    }
+
+    @Test
+    void aShortRunWithASilentServerDoesNotPass() {
+        Site site = new Site(1);
+        site.rate = 5;
+        site.ensemble.follower(0).pause(60_000_000);
+        site.start(NEW);
+        site.settle();
+        assertThat(site.summary().hasPassed()).isFalse();
     }
 
     @Test

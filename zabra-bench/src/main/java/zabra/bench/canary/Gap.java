@@ -3,7 +3,10 @@ package zabra.bench.canary;
 import java.util.List;
 import java.util.Locale;
 
-/** Something that the canary could not check. Each gap makes the result incomplete. */
+/**
+ * Something that the canary could not check. Each gap makes the result incomplete, except {@link
+ * #ENSEMBLE}: a user behind a load balancer cannot close that gap, so it only limits the result.
+ */
 public enum Gap {
     EARLIER_WRITES("whether the servers have kept earlier writes", Guarantee.WRITE_KEPT),
     LAST_WRITES("whether the servers have kept the last writes", Guarantee.WRITE_KEPT),
@@ -11,7 +14,7 @@ public enum Gap {
     REFUSED("the guarantees that need a refused request", Guarantee.values()),
     EPHEMERAL("whether an ephemeral lives as long as its session", Guarantee.EPHEMERAL_ENDS),
     SERVERS("all servers", Guarantee.SAME_DATA),
-    ENSEMBLE("the outages of the whole ensemble", Guarantee.SAME_DATA),
+    ENSEMBLE("the outages of the whole ensemble, or the data of all servers", Guarantee.SAME_DATA),
     GUARANTEES("all guarantees");
 
     private final String text;

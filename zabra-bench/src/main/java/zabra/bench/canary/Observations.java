@@ -4,12 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import zabra.bench.canary.Probe.Action;
 import zabra.protocol.ErrorCode;
 
 /** Joins the parts that count and measure. They begin with the history of the earlier runs. */
 final class Observations {
     private static final long SHOWN_PAUSE_MICROS = 1_000_000;
+
+    /** A healthy ensemble has had every check when the rate has allowed so many requests. */
+    private static final long SHORT_RUN_REQUESTS = 5_000;
 
     final AwakeClock clock;
     final Verdict verdict = new Verdict();
@@ -141,18 +145,24 @@ final class Observations {
                         .map(each -> each.name)
                         .toList();
         long durationMillis = span.durationMillis() - start.durationMillis();
+        long awakeMillis = durationMillis - (span.pausedMillis() - start.pausedMillis());
+        List<Event.Notice> faults = faults(checker, isCurrent, found, unchecked);
+        List<Event.Notice> pending = pending(found);
+        boolean isShort = plan.rate() * awakeMillis < 1_000 * SHORT_RUN_REQUESTS;
         return new Summary(
                 span,
                 new Summary.Run(
                         durationMillis,
-                        durationMillis - (span.pausedMillis() - start.pausedMillis()),
+                        awakeMillis,
                         found.proofs().isEmpty() && (awaitsProducts || awaitsCheck(checker, found)),
+                        isShort && faults.isEmpty() && !pending.isEmpty(),
                         plan.remembered().reversed().stream().findFirst(),
                         checker.lastWrites(),
                         unchecked),
                 tally.summary(),
                 found,
-                gaps(checker, isCurrent, found, unchecked),
+                Stream.concat(faults.stream(), pending.stream()).toList(),
+                limits(found),
                 outages.summary(),
                 periods.running(),
                 periodsSoFar());
@@ -178,10 +188,11 @@ final class Observations {
                 .toList();
     }
 
-    /** The gaps that stay, and then the gaps that a later check can close. */
-    private List<Event.Notice> gaps(
+    /** The gaps that have a cause outside the canary. Those that stay come first. */
+    private List<Event.Notice> faults(
             Checker checker, boolean isCurrent, History.Found found, List<String> unchecked) {
         List<Event.Notice> gaps = new ArrayList<>(found.gaps());
+        gaps.removeIf(each -> each.gap() == Gap.ENSEMBLE);
         if (!unchecked.isEmpty()) {
             String servers = String.join(", ", unchecked);
             gaps.add(
@@ -195,15 +206,27 @@ final class Observations {
         } else if (!isCurrent) {
             gaps.add(notice(Gap.LAST_WRITES, "No server takes the canary's writes now."));
         }
+        return gaps;
+    }
+
+    /** The gaps with which each new canary begins. */
+    private List<Event.Notice> pending(History.Found found) {
+        List<Event.Notice> gaps = new ArrayList<>();
         if (predecessors.isSeeking()) {
             gaps.add(notice(Gap.EARLIER_WRITES, "Its search for a lost state file has not ended."));
         }
-        voters.gap().ifPresent(message -> gaps.add(notice(Gap.ENSEMBLE, message)));
         if (!neverChecked(found).isEmpty()) {
             String guarantees = String.join(", ", neverChecked(found));
             gaps.add(notice(Gap.GUARANTEES, "No reply has tested " + guarantees + " yet."));
         }
         return gaps;
+    }
+
+    private List<Event.Notice> limits(History.Found found) {
+        return Stream.concat(
+                        voters.gap().map(message -> notice(Gap.ENSEMBLE, message)).stream(),
+                        found.gaps().stream().filter(each -> each.gap() == Gap.ENSEMBLE))
+                .toList();
     }
 
     private List<Summary.Period> periodsSoFar() {

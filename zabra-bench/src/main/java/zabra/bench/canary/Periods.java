@@ -19,6 +19,12 @@ final class Periods {
     /** Stands for the products beyond the limits. */
     private static final String OTHERS = "other versions";
 
+    /**
+     * The first answer also names the time before it, unless it comes later than this. By then
+     * somebody may have replaced a silent product.
+     */
+    private static final long FIRST_ANSWER_MICROS = 600_000_000;
+
     private static final int PERIODS_MAX = 12;
     private static final int CHANGES_MAX = 64;
     private static final int PRODUCT_CHARACTERS_MAX = 40;
@@ -53,9 +59,6 @@ final class Periods {
     private Period present;
     private long countedMillis;
 
-    /** Until the first answer, the first period of a new canary has no name of its own. */
-    private boolean isUnnamed;
-
     Periods(History.Products past, List<String> servers, AwakeClock clock, Consumer<Event> events) {
         this.servers = servers;
         this.clock = clock;
@@ -65,8 +68,7 @@ final class Periods {
                 .forEach(each -> products.put(each.server(), each.product()));
         past.periods().forEach(each -> periods.add(new Period(each)));
         changes = new ArrayList<>(past.changes());
-        isUnnamed = changes.isEmpty();
-        if (isUnnamed) {
+        if (changes.isEmpty()) {
             changes.add(new History.Change(0, UNKNOWN));
         }
         present = period(changes.getLast().product());
@@ -106,11 +108,10 @@ final class Periods {
         if (!distinct.isEmpty()) {
             enter(distinct.size() == 1 ? distinct.getFirst() : MIXED);
         }
-        isUnnamed = false;
     }
 
     private void enter(String product) {
-        if (isUnnamed) {
+        if (present.product.equals(UNKNOWN) && clock.elapsedMicros() < FIRST_ANSWER_MICROS) {
             present.product = product;
             changes.set(0, new History.Change(0, product));
         } else if (period(product) != present) {

@@ -9,6 +9,7 @@ import zabra.bench.load.LatencySummary;
  * What a canary has seen so far, in all its runs.
  *
  * @param gaps what it could not check, and why
+ * @param limits why the result does not cover the whole ensemble
  * @param products what the servers have last said that they run
  */
 public record Summary(
@@ -17,6 +18,7 @@ public record Summary(
         Requests requests,
         History.Found found,
         List<Event.Notice> gaps,
+        List<Event.Notice> limits,
         Places at,
         List<History.Running> products,
         List<Period> periods) {
@@ -26,6 +28,7 @@ public record Summary(
      *
      * @param awakeMillis the duration without pauses
      * @param awaitsCheck whether a first check is still to come, and nothing is known to prevent it
+     * @param isTooShort whether there are gaps, and a longer run at this rate would close them all
      * @param continuedFrom the last write of the run before
      * @param lastWrites the newest last
      * @param uncheckedServers these have acknowledged no write
@@ -34,6 +37,7 @@ public record Summary(
             long durationMillis,
             long awakeMillis,
             boolean awaitsCheck,
+            boolean isTooShort,
             Optional<Write> continuedFrom,
             List<Write> lastWrites,
             List<String> uncheckedServers) {}
@@ -58,13 +62,21 @@ public record Summary(
             List<Place> servers,
             List<Place> former) {
 
-        /** The ensemble, the application, and each server. */
+        /** The ensemble unless voters are missed, the application, and each server. */
         public List<Place> present() {
-            return Stream.concat(Stream.of(ensemble, application), servers.stream()).toList();
+            return Stream.concat(
+                            missesVoters
+                                    ? Stream.of(application)
+                                    : Stream.of(ensemble, application),
+                            servers.stream())
+                    .toList();
         }
 
-        public List<Place> all() {
-            return Stream.concat(present().stream(), former.stream()).toList();
+        /** What the state file stores. */
+        List<Place> all() {
+            return Stream.of(List.of(ensemble, application), servers, former)
+                    .flatMap(List::stream)
+                    .toList();
         }
     }
 
@@ -119,11 +131,18 @@ public record Summary(
         return isBroken() ? Result.BROKEN : gaps.isEmpty() ? Result.HELD : Result.INCOMPLETE;
     }
 
+    /** Whether nothing was broken, and nothing but the user's options has prevented a check. */
+    public boolean hasPassed() {
+        return !isBroken() && (gaps.isEmpty() || run.isTooShort());
+    }
+
     public Result result(Checked checked) {
         if (checked.broken() > 0) {
             return Result.BROKEN;
         }
-        boolean isOpen = gaps.stream().anyMatch(each -> each.gap().leavesOpen(checked.guarantee()));
+        boolean isOpen = 
+                Stream.concat(gaps.stream(), limits.stream())
+                        .anyMatch(each -> each.gap().leavesOpen(checked.guarantee()));
         return isOpen || checked.checks() == 0 ? Result.INCOMPLETE : Result.HELD;
     }
 }

@@ -89,7 +89,8 @@ final class Voters {
     Optional<String> gap() {
         if (areMissed()) {
             return Optional.of(
-                    ("The ensemble has %s voters, and the canary reaches only %s. Give --server one"
+                    ("The ensemble has %s voters, and the canary reaches only %s. The result covers"
+                                    + " what a client with this --server sees. For more, name one"
                                     + " address for each server.")
                             .formatted(count, reached()));
         }

@@ -150,6 +150,42 @@ final class OutagesTest {
     }
 
     @Test
+    void theTimeBeforeTheFirstAnswerBelongsToThatProduct() {
+        periods.onAnswers(List.of("", "", ""));
+        fail(30_000);
+        periods.onAnswers(List.of("old", "old", "old"));
+        assertThat(periods.summary(0, 0))
+                .extracting("product", "ensemble")
+                .containsExactly(tuple("old", new Downtime(1, 30_000, 30_000)));
+    }
+
+    @Test
+    void aProductThatAnswersMuchLaterInheritsNoOutage() {
+        fail(30_000);
+        run(600_000);
+        periods.onAnswers(List.of("new", "new", "new"));
+        assertThat(periods.summary(0, 0))
+                .extracting("product", "ensemble.outages")
+                .containsExactly(tuple("unknown product", 1L), tuple("new", 0L));
+    }
+
+    @Test
+    void aConnectedServerThatTellsNoProductIsAskedAgainLessAndLessOften() {
+        ProductQuestion question = new ProductQuestion(SERVERS, clock);
+        question.onConnected();
+        List<Long> asked = new ArrayList<>();
+        for (; host.nowMillis < 10_000; run(10)) {
+            if (question.begin()) {
+                asked.add(host.nowMillis);
+                // Server c is down, and b answers the fourth question.
+                List<String> told = List.of("old", asked.size() < 4 ? "" : "old", "");
+                question.onAnswers(told, server -> !server.equals("c"));
+            }
+        }
+        assertThat(asked).containsExactly(0L, 100L, 300L, 700L);
+    }
+
+    @Test
     void endlessUpgradesNeedBoundedSpace() {
         for (int i = 0; i < 1_000; i++) {
             periods.onAnswers(Collections.nCopies(3, "release " + i % 20));

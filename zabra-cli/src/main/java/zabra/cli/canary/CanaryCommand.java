@@ -47,8 +47,8 @@ import zabra.tools.metrics.MetricsPort;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all guarantees held",
-            "1:it failed, or its check is incomplete",
+            "0:no guarantee was broken",
+            "1:it failed, or a fault has prevented a check",
             "2:wrong arguments",
             "3:a guarantee was broken, in this run or an earlier one"
         },
@@ -203,8 +203,8 @@ public final class CanaryCommand extends Subcommand {
             report.result(() -> CanaryJson.of(summary), () -> "\n" + CanaryText.of(summary));
         }
         failure.ifPresent(reason -> fail("zabra: ", Failure.failed(reason), FAILED));
-        boolean isComplete = draw(run) && failure.isEmpty() && summary.gaps().isEmpty();
-        return summary.isBroken() ? BROKEN : isComplete ? 0 : FAILED;
+        boolean hasPassed = draw(run) && failure.isEmpty() && summary.hasPassed();
+        return summary.isBroken() ? BROKEN : hasPassed ? 0 : FAILED;
     }
 
     /** Returns the reason if the canary gives up. */

@@ -14,7 +14,8 @@ import zabra.tools.text.Dates;
 
 /**
  * All runs of a canary as one SVG: the result, the products side by side, and the outages and the
- * latency over time. The height of a bar is the length of its outage. All scales are fixed.
+ * latency over time. The height of a bar is the length of its outage. A scale grows only if a
+ * value would exceed it.
  */
 final class CanaryChart {
     private static final int WIDTH = 1_100;
@@ -30,11 +31,10 @@ final class CanaryChart {
     /** No character of the usual font is much wider. */
     private static final int CHARACTER = 7;
 
-    /** Each mark of a scale stands for ten times the mark before. */
-    private static final List<String> OUTAGES = List.of("0.1 s", "1 s", "10 s", "100 s");
+    /** Each mark of a scale stands for ten times the mark before. The first one is 100 µs. */
+    private static final List<String> MARKS =
+            List.of("0.1 ms", "1 ms", "10 ms", "0.1 s", "1 s", "10 s", "100 s", "17 min", "2.8 h", "28 h", "12 d", "116 d");
 
-    private static final List<String> LATENCIES =
-            List.of("0.1 ms", "1 ms", "10 ms", "0.1 s", "1 s");
     private static final List<String> PRODUCT_COLOURS =
             List.of("#ffe2b8", "#e6e6e6", "#c8e6ff", "#e8dcff", "#d3f5d8");
     private static final String RED = "#cf222e";
@@ -50,6 +50,8 @@ final class CanaryChart {
     private final Summary run;
     private final History history;
     private final double columnWidth;
+    private final List<String> outageScale;
+    private final List<String> latencyScale;
     private int width = WIDTH;
     private int y = 32;
 
@@ -57,6 +59,19 @@ final class CanaryChart {
         this.run = run;
         this.history = history;
         columnWidth = x(history.timeline().columnMicros()) / 1_000;
+        long longestMillis =
+                history.places().stream().mapToLong(Summary.Place::longestOutageMillis).max().orElse(0);
+        long slowestMicros =
+                history.timeline().latencies().stream().mapToLong(History.Column::maxMicros).max().orElse(0);
+        outageScale = scale("0.1 s", "100 s", 1_000 * longestMillis);
+        latencyScale = scale("0.1 ms", "1 s", slowestMicros);
+    }
+
+    /** The marks from the first to the last, and further ones until they reach the value. */
+    private static List<String> scale(String first, String last, long highestMicros) {
+        int reaching = (int) Math.ceil(Math.log10(Math.max(1, highestMicros / 100.0)));
+        return MARKS.subList(
+                MARKS.indexOf(first), Math.clamp(reaching, MARKS.indexOf(last), MARKS.size() - 1) + 1);
     }
 
     static String svg(Summary run, History history) {
@@ -76,10 +91,12 @@ final class CanaryChart {
         comparison();
         int top = products();
         Summary.Places at = run.at();
-        heading("No server took writes. The higher the bar, the longer the time");
-        largeRow(at.ensemble(), at.missesVoters());
+        if (!at.missesVoters()) {
+            heading("No server took writes. The higher the bar, the longer the time");
+            largeRow(at.ensemble());
+        }
         heading("An application could not write");
-        largeRow(at.application(), false);
+        largeRow(at.application());
         heading("One server took no writes. Applications then move to another server");
         at.servers().forEach(this::smallRow);
         at.former().forEach(this::smallRow);
@@ -114,8 +131,8 @@ final class CanaryChart {
                     rows.stream().mapToInt(row -> row.get(at).length()).max().orElseThrow();
             int cellWidth = CHARACTER * characters + 2 * MARGIN;
             if (column > 0) {
-                rectangle(
-                        x - 6, y + 3, cellWidth - 4, LINE + 2, colour(rows.getFirst().get(column)));
+                String product = run.periods().get(column - 1).product();
+                rectangle(x - 6, y + 3, cellWidth - 4, LINE + 2, colour(product));
             }
             for (int row = 0; row < rows.size(); row++) {
                 String cell = rows.get(row).get(column);
@@ -147,8 +164,9 @@ final class CanaryChart {
             double to = i + 1 < changes.size() ? x(changes.get(i + 1).atMillis()) : PLOT;
             String product = changes.get(i).product();
             box(from, y, to - from, 24, colour(product));
-            if (to - from > CHARACTER * (product.length() + 2)) {
-                text(LEFT + (int) from + 6, y + 16, BOLD, product);
+            String name = ProductNames.shown(product);
+            if (to - from > CHARACTER * (name.length() + 2)) {
+                text(LEFT + (int) from + 6, y + 16, BOLD, name);
             }
         }
         y += 24;
@@ -160,15 +178,14 @@ final class CanaryChart {
         text(MARGIN, y - 12, BOLD, text);
     }
 
-    private void largeRow(Summary.Place place, boolean isUnknown) {
-        scale(OUTAGES);
+    private void largeRow(Summary.Place place) {
+        grid(outageScale);
         bars(place.place(), LARGE_ROW);
-        String remark = isUnknown ? "unknown" : Comparison.times(place.downtime());
-        text(LEFT + PLOT + 8, y + 14, "", remark);
+        text(LEFT + PLOT + 8, y + 14, "", Comparison.times(place.downtime()));
         y += LARGE_ROW;
     }
 
-    private void scale(List<String> marks) {
+    private void grid(List<String> marks) {
         box(0, y, PLOT, LARGE_ROW, GROUND);
         for (int i = 0; i < marks.size(); i++) {
             int level = y + LARGE_ROW - LARGE_ROW * i / (marks.size() - 1);
@@ -228,7 +245,7 @@ final class CanaryChart {
         stretches(
                 row,
                 (x, width, millis) -> {
-                    double height = rowHeight * share(millis, OUTAGES);
+                    double height = rowHeight * share(millis, outageScale);
                     box(x, y + rowHeight - height, width, height, RED);
                 });
     }
@@ -248,7 +265,7 @@ final class CanaryChart {
 
     private void latency() {
         heading("How long a write took");
-        scale(LATENCIES);
+        grid(latencyScale);
         text(LEFT + PLOT + 8, y + 14, "fill=\"#9a6700\"", "slowest");
         text(LEFT + PLOT + 8, y + 32, "fill=\"#0969da\"", "typical");
         y += LARGE_ROW;
@@ -256,8 +273,8 @@ final class CanaryChart {
         double barWidth = Math.max(1.5, columnWidth);
         for (int i = 0; i < columns.size(); i++) {
             if (columns.get(i).writes() > 0) {
-                double typical = LARGE_ROW * share(columns.get(i).typicalMicros(), LATENCIES);
-                double slowest = LARGE_ROW * share(columns.get(i).maxMicros(), LATENCIES);
+                double typical = LARGE_ROW * share(columns.get(i).typicalMicros(), latencyScale);
+                double slowest = LARGE_ROW * share(columns.get(i).maxMicros(), latencyScale);
                 box(i * columnWidth, y - slowest, barWidth, slowest - typical, "#eac54f");
                 box(i * columnWidth, y - typical - 1, barWidth, 2.5, "#0969da");
             }

@@ -33,6 +33,7 @@ public final class CanaryJson {
                         .put("complete", run.gaps().isEmpty())
                         .put("proofs", all(run.found().proofs()))
                         .put("gaps", all(run.gaps()))
+                        .put("limits", all(run.limits()))
                         .put("uncheckedServers", run.run().uncheckedServers())
                         .put("notices", run.found().notices())
                         .put("requests", run.requests().sent())
@@ -40,7 +41,7 @@ public final class CanaryJson {
                         .put("guarantees", all(run.found().guarantees()))
                         .put("places", all(run.at().present()))
                         .put("products", all(run.products()))
-                        .put("periods", run.periods().stream().map(CanaryJson::of).toList())
+                        .put("periods", run.periods().stream().map(each -> of(each, run)).toList())
                         .put(
                                 "writeLatencyMicros",
                                 BenchReport.json(run.requests().writes().summary()))
@@ -54,12 +55,14 @@ public final class CanaryJson {
         return json;
     }
 
-    private static JsonObject of(Summary.Period period) {
-        return new JsonObject()
+    private static JsonObject of(Summary.Period period, Summary run) {
+        JsonObject json = new JsonObject()
                 .put("product", period.product())
-                .put("watchedMillis", period.watchedMillis())
-                .put("ensemble", JsonRecords.write(period.ensemble()))
-                .put("application", JsonRecords.write(period.application()))
+                .put("watchedMillis", period.watchedMillis());
+        if (!run.at().missesVoters()) {
+            json.put("ensemble", JsonRecords.write(period.ensemble()));
+        }
+        return json.put("application", JsonRecords.write(period.application()))
                 .put("expiredSessions", period.expiredSessions())
                 .put("broken", period.broken())
                 .put("writeLatencyMicros", BenchReport.json(period.writes()));

@@ -25,7 +25,10 @@ public final class CanaryMetrics {
         byGuarantee("broken_total", "Proofs that a guarantee was broken.", Checked::broken);
         declare("incomplete", "1 if a check could not happen.", "gauge");
         sample("", run.gaps().isEmpty() ? 0 : 1);
-        up();
+        declare("up", "1 unless there is an outage.", "gauge");
+        run.at()
+                .present()
+                .forEach(each -> sample(label("place", each.place()), each.takesWrites() ? 1 : 0));
         byPlace("writes_total", "Acknowledged writes.", Place::writes);
         byPlace("outages_total", "Times without writes.", Place::outages);
         byPlace("outage_seconds_total", "Time without writes.", each -> each.outageMillis() / 1e3);
@@ -44,16 +47,6 @@ public final class CanaryMetrics {
         histogram("write_seconds", "Latency of writes.", run.requests().writes());
         histogram("read_seconds", "Latency of reads.", run.requests().reads());
         return out.toString();
-    }
-
-    /**
-     * The ensemble has no value if it may take writes at servers that the canary does not reach.
-     */
-    private void up() {
-        declare("up", "1 unless there is an outage.", "gauge");
-        run.at().present().stream()
-                .filter(each -> !(run.at().missesVoters() && each.equals(run.at().ensemble())))
-                .forEach(each -> sample(label("place", each.place()), each.takesWrites() ? 1 : 0));
     }
 
     private void declare(String suffix, String help, String type) {

@@ -76,7 +76,7 @@ public final class CanaryText {
                     case Event.Paused(_, long millis) ->
                             "The canary was paused for %s, or its clock jumped. This is no outage."
                                     .formatted(duration(millis));
-                    case Event.Runs(_, String place, String product) -> place + ": runs " + product;
+                    case Event.Runs(_, String place, String product) -> place + ": runs " + ProductNames.shown(product);
                     case Event.Notice(_, _, String message) -> message;
                     case Event.Broken broken -> "BROKEN: " + broken.guarantee().text();
                 };
@@ -172,9 +172,11 @@ public final class CanaryText {
     }
 
     static String resolution(Summary run) {
-        return ("It sees every time of %s in which no server takes writes. It can miss a shorter"
+        return ("It sees every time of %s in which %s takes writes. It can miss a shorter"
                         + " time, and a longer one at a single server.")
-                .formatted(duration(run.span().resolutionMillis()));
+                .formatted(
+                        duration(run.span().resolutionMillis()),
+                        run.at().missesVoters() ? "none of its addresses" : "no server");
     }
 
     private static String latency(String name, Summary.Latency latency) {
@@ -204,14 +206,13 @@ public final class CanaryText {
                                 "disconnections",
                                 "expired",
                                 "at"));
-        for (Summary.Place each : run.at().all()) {
+        for (Summary.Place each :
+                Stream.concat(run.at().present().stream(), run.at().former().stream()).toList()) {
             boolean hasSession = !each.equals(run.at().ensemble());
             table.add(
                     List.of(
                             count(each.writes()),
-                            !hasSession && run.at().missesVoters()
-                                    ? "unknown"
-                                    : count(each.outages()),
+                            count(each.outages()),
                             each.outages() == 0 ? "-" : duration(each.outageMillis()),
                             each.outages() == 0 ? "-" : duration(each.longestOutageMillis()),
                             hasSession ? count(each.disconnections()) : "-",
@@ -227,12 +228,12 @@ public final class CanaryText {
         }
         return run.products().stream()
                         .filter(each -> each.server().equals(place.place()))
-                        .map(each -> ", " + each.product())
+                        .map(each -> ", " + ProductNames.shown(each.product()))
                         .collect(Collectors.joining())
                 + (place.takesWrites() ? "" : " (no writes now)");
     }
 
-    /** One line for each broken guarantee and for each gap. */
+    /** One line for each broken guarantee, gap and limit. */
     static List<String> reasons(Summary run) {
         List<String> lines = new ArrayList<>();
         for (Event.Broken proof : run.found().proofs()) {
@@ -243,8 +244,11 @@ public final class CanaryText {
                                     proof.guarantee().text(),
                                     proof.message()));
         }
-        for (Event.Notice gap : run.gaps()) {
+        for (Event.Notice gap : Stream.concat(run.gaps().stream(), run.limits().stream()).toList()) {
             lines.add("The canary could not check " + gap.gap().text() + ". " + gap.message());
+        }
+        if (run.run().isTooShort()) {
+            lines.add("The run was too short for these checks. Raise --duration or --rate.");
         }
         if (run.isBroken() || !run.found().gaps().isEmpty()) {
             lines.add("The state file keeps this result. To begin a new check, add --reset.");
@@ -253,10 +257,9 @@ public final class CanaryText {
     }
 
     static String headline(Summary run) {
-        return switch (run.result()) {
-            case HELD -> "No guarantee was broken.";
-            case BROKEN -> "The servers have broken a guarantee.";
-            case INCOMPLETE -> "The check is incomplete.";
-        };
+        if (run.isBroken()) {
+            return "The servers have broken a guarantee.";
+        }
+        return run.hasPassed() ? "No guarantee was broken." : "The check is incomplete.";
     }
 }

@@ -1,5 +1,9 @@
 package zabra.tools.canary;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -14,27 +18,41 @@ final class Comparison {
 
     /** The first row names the products, and the first cell of each other row names its figure. */
     static List<List<String>> rows(Summary run) {
-        boolean isKnown = !run.at().missesVoters();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(row(run, "the servers ran", each -> ProductNames.shown(each.product())));
+        rows.add(row(run, "watched for", each -> CanaryText.duration(each.watchedMillis())));
+        if (!run.at().missesVoters()) {
+            rows.addAll(outages(run, "a server took writes", Period::ensemble));
+        }
+        rows.addAll(outages(run, "an application could write", Period::application));
+        rows.add(row(run, "  it lost its session", each -> times(each.expiredSessions())));
+        rows.add(row(run, "half of the writes took at most", each -> time(each.writes().p50Micros())));
+        rows.add(row(run, "99 % of the writes took at most", each -> time(each.writes().p99Micros())));
+        rows.add(row(run, "a broken guarantee was found", each -> times(each.broken())));
+        return rows;
+    }
+
+    /** The share comes first, because the columns cover different times. */
+    private static List<List<String>> outages(
+            Summary run, String name, Function<Period, Downtime> downtime) {
         return List.of(
-                row(run, "the servers ran", Period::product),
-                row(run, "watched for", each -> CanaryText.duration(each.watchedMillis())),
-                row(
-                        run,
-                        "no server took writes",
-                        each -> isKnown ? times(each.ensemble()) : "unknown"),
-                row(run, "  the longest time", each -> longest(each.ensemble())),
-                row(run, "an application could not write", each -> times(each.application())),
-                row(run, "  the longest time", each -> longest(each.application())),
-                row(run, "  it lost its session", each -> times(each.expiredSessions())),
-                row(
-                        run,
-                        "half of the writes took at most",
-                        each -> time(each.writes().p50Micros())),
-                row(
-                        run,
-                        "99 % of the writes took at most",
-                        each -> time(each.writes().p99Micros())),
-                row(run, "a broken guarantee was found", each -> times(each.broken())));
+                row(run, name, each -> share(downtime.apply(each), each.watchedMillis())),
+                row(run, "  outages", each -> times(downtime.apply(each))),
+                row(run, "  the longest outage", each -> longest(downtime.apply(each))));
+    }
+
+    /** Rounds down, so that only a time without an outage has 100 %. */
+    private static String share(Downtime downtime, long watchedMillis) {
+        if (watchedMillis == 0) {
+            return "-";
+        }
+        // An outage may have begun under the product before.
+        long served = Math.max(0, watchedMillis - downtime.outageMillis());
+        BigDecimal percent = BigDecimal.valueOf(1_000_000 * served / watchedMillis, 4);
+        return percent.round(new MathContext(percent.intValue() < 99 ? 3 : 6, RoundingMode.DOWN))
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + " % of the time";
     }
 
     private static List<String> row(Summary run, String name, Function<Period, String> cell) {
