@@ -76,7 +76,8 @@ final class CanaryScenariosTest {
         void start(CanaryProcess.Stored stored) {
             String run = "run" + ++processes;
             var plan =
-                    new Canary.Plan(servers, znode, run, rate, stored.lastWrites(), stored.history());
+                    new Canary.Plan(
+                            servers, znode, run, rate, stored.lastWrites(), stored.history());
             process =
                     new CanaryProcess(
                             ensemble.world(), plan, Duration.ofSeconds(30), 0, events::add);

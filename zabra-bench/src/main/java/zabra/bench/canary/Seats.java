@@ -9,7 +9,8 @@ import zabra.client.SessionState;
 
 /**
  * Opens the sessions, and replaces those that end. One session stays at each server, and one moves
- * as an application's does. Every ten seconds a visitor takes a ticket and leaves. At a low rate the visitors come less often.
+ * as an application's does. Every ten seconds a visitor takes a ticket and leaves. At a low rate
+ * the visitors come less often.
  */
 final class Seats {
     private static final long VISIT_MICROS = 10_000_000;

@@ -140,7 +140,7 @@ public record Summary(
         if (checked.broken() > 0) {
             return Result.BROKEN;
         }
-        boolean isOpen = 
+        boolean isOpen =
                 Stream.concat(gaps.stream(), limits.stream())
                         .anyMatch(each -> each.gap().leavesOpen(checked.guarantee()));
         return isOpen || checked.checks() == 0 ? Result.INCOMPLETE : Result.HELD;

@@ -14,8 +14,8 @@ import zabra.tools.text.Dates;
 
 /**
  * All runs of a canary as one SVG: the result, the products side by side, and the outages and the
- * latency over time. The height of a bar is the length of its outage. A scale grows only if a
- * value would exceed it.
+ * latency over time. The height of a bar is the length of its outage. A scale grows only if a value
+ * would exceed it.
  */
 final class CanaryChart {
     private static final int WIDTH = 1_100;
@@ -33,7 +33,9 @@ final class CanaryChart {
 
     /** Each mark of a scale stands for ten times the mark before. The first one is 100 µs. */
     private static final List<String> MARKS =
-            List.of("0.1 ms", "1 ms", "10 ms", "0.1 s", "1 s", "10 s", "100 s", "17 min", "2.8 h", "28 h", "12 d", "116 d");
+            List.of(
+                    "0.1 ms", "1 ms", "10 ms", "0.1 s", "1 s", "10 s", "100 s", "17 min", "2.8 h",
+                    "28 h", "12 d", "116 d");
 
     private static final List<String> PRODUCT_COLOURS =
             List.of("#ffe2b8", "#e6e6e6", "#c8e6ff", "#e8dcff", "#d3f5d8");
@@ -60,9 +62,15 @@ final class CanaryChart {
         this.history = history;
         columnWidth = x(history.timeline().columnMicros()) / 1_000;
         long longestMillis =
-                history.places().stream().mapToLong(Summary.Place::longestOutageMillis).max().orElse(0);
+                history.places().stream()
+                        .mapToLong(Summary.Place::longestOutageMillis)
+                        .max()
+                        .orElse(0);
         long slowestMicros =
-                history.timeline().latencies().stream().mapToLong(History.Column::maxMicros).max().orElse(0);
+                history.timeline().latencies().stream()
+                        .mapToLong(History.Column::maxMicros)
+                        .max()
+                        .orElse(0);
         outageScale = scale("0.1 s", "100 s", 1_000 * longestMillis);
         latencyScale = scale("0.1 ms", "1 s", slowestMicros);
     }
@@ -71,7 +79,8 @@ final class CanaryChart {
     private static List<String> scale(String first, String last, long highestMicros) {
         int reaching = (int) Math.ceil(Math.log10(Math.max(1, highestMicros / 100.0)));
         return MARKS.subList(
-                MARKS.indexOf(first), Math.clamp(reaching, MARKS.indexOf(last), MARKS.size() - 1) + 1);
+                MARKS.indexOf(first),
+                Math.clamp(reaching, MARKS.indexOf(last), MARKS.size() - 1) + 1);
     }
 
     static String svg(Summary run, History history) {

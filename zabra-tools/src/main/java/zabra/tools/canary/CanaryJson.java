@@ -56,9 +56,10 @@ public final class CanaryJson {
     }
 
     private static JsonObject of(Summary.Period period, Summary run) {
-        JsonObject json = new JsonObject()
-                .put("product", period.product())
-                .put("watchedMillis", period.watchedMillis());
+        JsonObject json =
+                new JsonObject()
+                        .put("product", period.product())
+                        .put("watchedMillis", period.watchedMillis());
         if (!run.at().missesVoters()) {
             json.put("ensemble", JsonRecords.write(period.ensemble()));
         }

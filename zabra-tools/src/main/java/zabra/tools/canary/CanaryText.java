@@ -76,7 +76,8 @@ public final class CanaryText {
                     case Event.Paused(_, long millis) ->
                             "The canary was paused for %s, or its clock jumped. This is no outage."
                                     .formatted(duration(millis));
-                    case Event.Runs(_, String place, String product) -> place + ": runs " + ProductNames.shown(product);
+                    case Event.Runs(_, String place, String product) ->
+                            place + ": runs " + ProductNames.shown(product);
                     case Event.Notice(_, _, String message) -> message;
                     case Event.Broken broken -> "BROKEN: " + broken.guarantee().text();
                 };
@@ -244,7 +245,8 @@ public final class CanaryText {
                                     proof.guarantee().text(),
                                     proof.message()));
         }
-        for (Event.Notice gap : Stream.concat(run.gaps().stream(), run.limits().stream()).toList()) {
+        for (Event.Notice gap :
+                Stream.concat(run.gaps().stream(), run.limits().stream()).toList()) {
             lines.add("The canary could not check " + gap.gap().text() + ". " + gap.message());
         }
         if (run.run().isTooShort()) {

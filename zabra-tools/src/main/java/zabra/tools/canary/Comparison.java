@@ -26,8 +26,16 @@ final class Comparison {
         }
         rows.addAll(outages(run, "an application could write", Period::application));
         rows.add(row(run, "  it lost its session", each -> times(each.expiredSessions())));
-        rows.add(row(run, "half of the writes took at most", each -> time(each.writes().p50Micros())));
-        rows.add(row(run, "99 % of the writes took at most", each -> time(each.writes().p99Micros())));
+        rows.add(
+                row(
+                        run,
+                        "half of the writes took at most",
+                        each -> time(each.writes().p50Micros())));
+        rows.add(
+                row(
+                        run,
+                        "99 % of the writes took at most",
+                        each -> time(each.writes().p99Micros())));
         rows.add(row(run, "a broken guarantee was found", each -> times(each.broken())));
         return rows;
     }

@@ -71,7 +71,10 @@ final class CanaryReportsTest {
                         List.of(new Summary.Place("ensemble", 1, 2, 0, longestMillis, 0, 0, true)),
                         3,
                         new History.Products(List.of(), changes, List.of()),
-                        new History.Columns(1_800_000_000, List.of(outages), List.of(new History.Column(1, 1_000, slowestMicros)))));
+                        new History.Columns(
+                                1_800_000_000,
+                                List.of(outages),
+                                List.of(new History.Column(1, 1_000, slowestMicros)))));
     }
 
     @Test
