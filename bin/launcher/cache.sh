@@ -13,6 +13,8 @@ checksum() {
     ) || true
     local IFS=$' \n"=.,:+-/()'
     words "$text"
+    # Before Bash 4.4, a hyphen in IFS would end the ranges of the pattern below.
+    IFS=$' \t\n'
     for word in "${words[@]}"; do
         # Bash reads letters as digits in the base 64.
         [[ $word == *[!0-9A-Za-z_]* ]] ||
