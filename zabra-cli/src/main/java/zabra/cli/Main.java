@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 import zabra.cli.history.MomentConverter;
 import zabra.cli.launcher.ForegroundServer;
+import zabra.cli.launcher.StaleCache;
 import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.cli.terminal.TextEncoding;
@@ -22,6 +23,12 @@ public final class Main {
      * lost.
      */
     public static void main(String[] args) {
+        // This must come first, because each class that runs earlier may be that of other jars.
+        if (args.length > 0
+                && List.of("server", "dev").contains(args[0])
+                && StaleCache.ranWithout(Main.class, args)) {
+            return;
+        }
         TextEncoding encoding = TextEncoding.ofProcess();
         PrintWriter err = new PrintWriter(System.err, true, encoding.charset());
         Consumer<String> warning = problem -> err.println("zabra: " + problem);

@@ -16,6 +16,7 @@ import zabra.cli.terminal.Failure;
 import zabra.network.threads.Work;
 import zabra.tools.aot.AotCache;
 import zabra.tools.aot.CacheFile;
+import zabra.tools.aot.JarStamp;
 
 /**
  * Runs {@code zabra aot} beside a server whose JVM has taken no cache, or says once why it does
@@ -41,7 +42,7 @@ final class BackgroundTraining {
     /**
      * What {@code bin/zabra} has told the JVM.
      *
-     * @param offered whether the cache existed at the start
+     * @param offered whether a cache of these jars existed at the start
      * @param flag the JVM flag that goes with each cache; may be empty
      * @param privateDirectory gets the cache if the cache's own directory cannot be written
      */
@@ -74,7 +75,9 @@ final class BackgroundTraining {
     static BackgroundTraining ifNeeded() {
         boolean named =
                 System.getProperty("zabra.aot") != null || System.getProperty(DECLINED) != null;
-        boolean offered = !Boolean.getBoolean("zabra.aot.missing");
+        boolean offered =
+                !Boolean.getBoolean("zabra.aot.missing")
+                        && System.getProperty(StaleCache.PROPERTY) == null;
         // A JVM that refuses the cache does not fall back on the JDK's archive, and shares nothing.
         if (!named || (offered && System.getProperty("java.vm.info").contains("sharing"))) {
             return null;
@@ -155,7 +158,8 @@ final class BackgroundTraining {
     }
 
     private boolean isIntact(CacheFile cache) throws IOException, InterruptedException {
-        return AotCache.isIntact(request.launcher(), cache, request.flag());
+        return !JarStamp.isOfOtherJars(cache.path(), true, JarStamp.classPath())
+                && AotCache.isIntact(request.launcher(), cache, request.flag());
     }
 
     private Optional<String> make(CacheFile target) throws IOException, InterruptedException {

@@ -64,11 +64,13 @@ public final class AotCache {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(files), "shutdown"));
             Path directory = files.path();
             out.println("Training: running temporary servers for about 20 seconds");
+            JarStamp stamp = JarStamp.ofInstallation(JarStamp.classPath());
             List<String> fitting = fitting(target, flag);
             train(launcher, directory, joined(fitting, target.isLinked() ? TRAINING : LISTING));
             if (!target.isLinked()) {
                 TrainingServer.runJvm(launcher, directory, joined(fitting, DUMP));
             }
+            files.append(CACHE, stamp.bytes());
             List<String> with = joined(fitting, required(CACHE));
             long withMillis = firstAnswerMillis(launcher, directory, with);
             long withoutMillis = firstAnswerMillis(launcher, directory, WITHOUT);

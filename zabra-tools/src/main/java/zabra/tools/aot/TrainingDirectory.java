@@ -1,6 +1,7 @@
 package zabra.tools.aot;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -77,6 +78,13 @@ final class TrainingDirectory implements Closeable {
 
     Path path() {
         return path;
+    }
+
+    /** Appends to a file of this directory. The JVM makes a cache read-only. */
+    void append(String name, byte[] bytes) throws IOException {
+        Path file = path().resolve(name);
+        var _ = file.toFile().setWritable(true);
+        Files.write(file, bytes, APPEND);
     }
 
     private void deleteIfEnded(Path other) {
