@@ -15,7 +15,7 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.data.OwnerProcess;
 
-/** Reports settings that a running ZooKeeper has only on its command line. */
+/** Reports settings that a running ZooKeeper has only on its command line, and its agents. */
 record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckReport report) {
     /** The JDK reads these, and they decide who can log in. */
     private static final List<String> OF_THE_JDK =
@@ -27,6 +27,11 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
                     "javax.net.ssl.trustStore");
 
     void check(OwnerProcess zooKeeper) {
+        new AgentCheck(
+                        Path.of("/proc", Long.toString(zooKeeper.pid())),
+                        System.getenv().getOrDefault("ZABRA_CHECK_WARNINGS", ""),
+                        report)
+                .check(zooKeeper);
         Properties flags = zooKeeper.properties();
         LoadedConfig theirs;
         try {

@@ -30,7 +30,7 @@ final class FlagCheckTest {
                         List.of("dataDir=" + directory, "jute.maxbuffer=2000000"));
         CheckReport report = new CheckReport();
         new FlagCheck(file, List.of(), ConfigReader.ofThisProcess().read(file, List.of()), report)
-                .check(new OwnerProcess(1, List.of(flag)));
+                .check(new OwnerProcess(ProcessHandle.current().pid(), List.of(flag)));
         assertThat(report.passed()).isEqualTo(id.isEmpty());
         assertThat(report.json()).contains(id + '"');
     }
