@@ -134,6 +134,8 @@ final class ServerCommand extends Subcommand {
     }
 
     private int check(LoadedConfig loaded) {
+        // bin/zabra has printed these already.
+        System.getenv().getOrDefault("ZABRA_CHECK_WARNINGS", "").lines().forEach(warnings::add);
         loaded.warnings().forEach(this::warn);
         PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(this::warn);
         loaded.settings().forEach(report::say);
