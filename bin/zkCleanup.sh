@@ -1,7 +1,11 @@
 #!/usr/bin/env bash
 # Removes old snapshots and logs, as ZooKeeper's script of this name: [LOGDIR [SNAPDIR]] -n COUNT. Without directories it
 # takes those of the configuration, see zkEnv.sh. `zabra purge --help` tells more.
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/zkEnv.sh"
+# See launcher/shell.sh.
+[[ $- == *p* ]] || { export -n SHELLOPTS && exec "$BASH" "-p${-//[!x]/}" -- "${BASH_SOURCE[0]}" "$@"; }
+ZOOBINDIR=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+. "$ZOOBINDIR/launcher/shell.sh"
+. "$ZOOBINDIR/zkEnv.sh"
 
 usage() {
     [ $# = 0 ] || echo "$1" >&2

@@ -8,6 +8,8 @@
 #   ZK_CLIENT_HEAP    heap in MB
 #   CLIENT_JVMFLAGS   flags for the JVM
 set -euo pipefail
+# See launcher/shell.sh.
+[[ $- == *p* ]] || { export -n SHELLOPTS && exec "$BASH" "-p${-//[!x]/}" -- "${BASH_SOURCE[0]}" "$@"; }
 
 self=${BASH_SOURCE[0]}
 while [ -L "$self" ]; do
@@ -17,7 +19,8 @@ while [ -L "$self" ]; do
         *) self=$(dirname "$self")/$target ;;
     esac
 done
-ZOOBINDIR=$(cd "$(dirname "$self")" && pwd -P)
+ZOOBINDIR=$(CDPATH='' cd -P "$(dirname "$self")" && pwd -P)
+. "$ZOOBINDIR/launcher/shell.sh"
 . "$ZOOBINDIR/zkEnv.sh"
 
 exec "$ZOOBINDIR/zabra" shell "$@"

@@ -7,7 +7,11 @@
 #   --myid         which server of the ensemble it is
 #   --force        delete what data there is
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/zkEnv.sh"
+# See launcher/shell.sh.
+[[ $- == *p* ]] || { export -n SHELLOPTS && exec "$BASH" "-p${-//[!x]/}" -- "${BASH_SOURCE[0]}" "$@"; }
+ZOOBINDIR=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+. "$ZOOBINDIR/launcher/shell.sh"
+. "$ZOOBINDIR/zkEnv.sh"
 
 usage() {
     sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//p;}' "${BASH_SOURCE[0]}"

@@ -5,8 +5,11 @@
 #
 # FILE is a zoo.cfg, by its path or in the directory of the configuration. zkEnv.sh has the variables.
 set -uo pipefail
+# See launcher/shell.sh.
+[[ $- == *p* ]] || { export -n SHELLOPTS && exec "$BASH" "-p${-//[!x]/}" -- "${BASH_SOURCE[0]}" "$@"; }
 
 ZOOBINDIR=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+. "$ZOOBINDIR/launcher/shell.sh"
 
 if [ "${1:-}" = --config ]; then
     [ -d "${2:-}" ] || {
@@ -21,7 +24,9 @@ zabra_inherited=$'\n'
 if [ "${1:-}" = print-cmd ]; then
     for zabra_name in $(compgen -e); do zabra_inherited+=$zabra_name=${!zabra_name:-}$'\n'; done
 fi
+zabra_caller_home=${HOME:-} zabra_caller_cache=${XDG_CACHE_HOME:-}
 . "$ZOOBINDIR/zkEnv.sh"
+. "$ZOOBINDIR/launcher/shell.sh"
 
 verb=${1:-}
 config=${2:-$ZOOCFG}
@@ -49,7 +54,7 @@ has_config() {
 warn_of_lost_flags() {
     local name beside=${config%/*}
     for name in environment zookeeper-env.sh java.env; do
-        if [[ -r $ZOOCFGDIR/$name ]] && ! "$BASH" -O extglob -n "$ZOOCFGDIR/$name" 2>/dev/null; then
+        if [[ -r $ZOOCFGDIR/$name ]] && ! "$BASH" -p -O extglob -n "$ZOOCFGDIR/$name" 2>/dev/null; then
             echo "Warning: $ZOOCFGDIR/$name has a syntax error, so the server may lack flags, also a required login." >&2
         fi
         if [[ -f $ZOOCFGDIR/$name && -r $ZOOCFGDIR/$name && $(<"$ZOOCFGDIR/$name") == $'\xef\xbb\xbf'* ]]; then
@@ -135,7 +140,7 @@ within() {
 
 # is_open: whether something listens at this address.
 # shellcheck disable=SC2016
-is_open() { within 1 "$BASH" -c ': <"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null; }
+is_open() { within 1 "$BASH" -p -c ': <"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null; }
 
 # command_line PID: prints the arguments of the process, with a blank after each. Fails if they are hidden.
 command_line() {
@@ -300,7 +305,7 @@ stop() {
 # What a server answers to srvr at HOST PORT.
 srvr() {
     # shellcheck disable=SC2016
-    within 10 "$BASH" -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "$1" "$2" 2>/dev/null
+    within 10 "$BASH" -p -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "$1" "$2" 2>/dev/null
 }
 
 # secure_srvr FLAGS: the same with TLS, whatever the user's flags say.

@@ -1,6 +1,10 @@
 #!/usr/bin/env bash
 # Prints where two snapshots differ in size, as ZooKeeper's script of this name: -l LEFT -r RIGHT -b BYTES -n NODES.
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/zkEnv.sh"
+# See launcher/shell.sh.
+[[ $- == *p* ]] || { export -n SHELLOPTS && exec "$BASH" "-p${-//[!x]/}" -- "${BASH_SOURCE[0]}" "$@"; }
+ZOOBINDIR=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+. "$ZOOBINDIR/launcher/shell.sh"
+. "$ZOOBINDIR/zkEnv.sh"
 left='' right='' bytes='' nodes=''
 while [ $# -gt 0 ]; do
     case $1 in

@@ -17,7 +17,8 @@ denied() {
 
 # warn TEXT: for what the check cannot vouch. It changes no exit code.
 warn() {
-    if [ "$checking" = installation ]; then export ZABRA_CHECK_WARNINGS+=$1$'\n'; else echo "warning: $1" >&"$text"; fi
+    export ZABRA_CHECK_WARNINGS+=$1$'\n'
+    [ "$checking" = installation ] || echo "warning: $1" >&"$text"
 }
 
 # untried FLAG TEST: the check's JVM runs without this flag.
@@ -48,9 +49,45 @@ try_log() {
 # is_protected DIRECTORY: whether it is certain that not everybody can write to it.
 is_protected() { [[ $(ls -ld "$1/.") == d???????-* ]]; }
 
+# warn_of_character FILE NAME PATTERN ADVICE: Bash takes such a character as a part of a word, and does not complain.
+warn_of_character() {
+    local number warning
+    number=$(LC_ALL=C grep -anE -- "$3" "$1" | LC_ALL=C sed -n '1s/:.*//p') || return 0
+    warning="$1 has $2 in line $number, so the server may lack flags, also a required login. $4"
+    warn "$warning"
+    # The character may keep Java from starting, and then there is no report.
+    [ "$checking" != installation ] || echo "zabra: $warning" >&2
+}
+
+# read_environment DIRECTORY: prints the errors of the environment files, the line `begin`, and the commands that export the
+# variables. It stops at the line `end`, because a program that the files have started may keep the pipe open.
+read_environment() {
+    {
+        # shellcheck disable=SC2016
+        ZOOCFGDIR=$1 ZOOBINDIR=$home/bin "$BASH" -p -c '. "$ZOOBINDIR/zkEnv.sh" 2>&1 >&3; zabra_merge_flags
+            unset ZABRA_CHECK_PROBLEMS ZABRA_CHECK_WARNINGS; export -n SHELLOPTS BASHOPTS
+            printf "\n%s\n" "$0"; export -p' "$begin" 3>&2 || true
+        printf '\n%s\n' "$end"
+    } | LC_ALL=C sed "/^$end\$/q"
+}
+
+# warn_of_complaints ERRORS: shows the errors, and warns of those that name a file and a line, as Bash does in each language.
+warn_of_complaints() {
+    local errors=${1%$'\n'"$end"} line
+    [[ $errors == *[!$'\n']* ]] || return 0
+    printf '%s\n' "${errors%$'\n'}" >&2
+    # A value may be a password.
+    errors=$(printf '%s\n' "$errors" | LC_ALL=C sed -nE '/^[^+].*: [^:]*[0-9][^:]*: /{s/=[^ :]+/=.../g;s/[[:cntrl:]]/?/g;p;}')
+    while [ -n "$errors" ]; do
+        line=${errors%%$'\n'*}
+        warn "Bash complains, so the server may lack flags, also a required login: $line"
+        errors=${errors:${#line}+1}
+    done
+}
+
 # Puts the variables that zkServer.sh would give a server into `exports`, as commands. In a function they would stay local.
 server_environment() {
-    local file directory=${ZOOCFGDIR:-}
+    local file said begin='# zabra: exports' end='# zabra: end' directory=${ZOOCFGDIR:-}
     exports=
     for file in ${files[@]+"${files[@]}"}; do
         if [ ! -r "$file" ]; then
@@ -63,16 +100,36 @@ server_environment() {
             return
         fi
         echo "zabra: reading $file" >&2
-        [ "$checking" != installation ] || "$BASH" -O extglob -n "$file" 2>/dev/null ||
+        [ "$checking" != installation ] || "$BASH" -p -O extglob -n "$file" 2>/dev/null ||
             refuse "$file has a syntax error, so the server may lack flags, also a required login. bash -n names the line."
         [[ $(<"$file") != $'\xef\xbb\xbf'* ]] ||
             warn "$file begins with a byte-order mark, so its first line has no effect, also a required login. Save the file without the mark."
+        warn_of_character "$file" "a carriage return" $'\r' "Save the file with the line ends of Unix."
+        # These are the three kinds in UTF-8, and the one in ISO 8859-1.
+        warn_of_character "$file" "a no-break space" $'\xc2\xa0|\xe2\x80(\xaf|\x87)|(^|[ -~])\xa0' "Type a plain space there."
         directory=${file%/*}
     done
-    # shellcheck disable=SC2016,SC2034
-    exports=$(ZOOCFGDIR=$directory ZOOBINDIR=$home/bin "$BASH" -c \
-        '. "$ZOOBINDIR/zkEnv.sh" >&2; zabra_merge_flags; export -n SHELLOPTS BASHOPTS; export -p' | grep '') ||
+    said=$(read_environment "$directory")
+    [[ $said == *$'\n'$begin$'\n'* ]] ||
         refuse "an environment file${directory:+ in $directory} ends the script, so zkServer.sh would start no server."
+    warn_of_complaints "${said%%$'\n'"$begin"$'\n'*}"
+    # shellcheck disable=SC2034
+    [[ $said != *$'\n'$begin$'\n'* ]] || exports=${said#*$'\n'"$begin"$'\n'}
+}
+
+# Warns of each agent, wherever its flag stands. An agent in quotes or in a file of flags also gets into the check's JVM. But
+# a failed agent may only print an error there, so that proves nothing.
+warn_of_agents() {
+    local flag
+    for flag in "${theirs[@]}"; do
+        # An agent's options may contain a password.
+        case $flag in
+            -agentlib:jdwp* | -Xrunjdwp*) untried "$flag" "that it starts" ;;
+            -javaagent:* | -agentpath:* | -agentlib:* | -Xrun*)
+                untried "${flag%%=*}" "that it starts, and that the agent works. An agent for an older Java can end the JVM"
+                ;;
+        esac
+    done
 }
 
 # verify_flags FLAG...: tests the flags that a check leaves out. The class JvmFiles tests the files that they name.
@@ -80,12 +137,7 @@ verify_flags() {
     local flag jmx=-Dcom.sun.management.jmxremote
     for flag; do
         case $flag in
-            -javaagent:* | -agentpath:*)
-                export ZABRA_CHECK_FLAGS+=$flag$'\n'
-                # An agent's options may contain a password.
-                untried "${flag%%=*}" "that it starts, and that the agent works. An agent for an older Java can end the JVM"
-                ;;
-            -agentlib:jdwp* | -Xrunjdwp*) untried "$flag" "that it starts" ;;
+            -javaagent:* | -agentpath:*) export ZABRA_CHECK_FLAGS+=$flag$'\n' ;;
             -XX:StartFlightRecording*) untried "$flag" "that it starts, and that it writes the recording" ;;
             -XX:+AlwaysPreTouch) untried "$flag" "that the machine has the memory for its whole heap" ;;
             -verbose* | -XX:+Print*) try_option "$flag" ;;

@@ -135,5 +135,7 @@ collect_flags() {
         theirs+=(${words[@]+"${words[@]}"})
     fi
     flag_words "${theirs[*]}"
+    # An argument file may name a file of options, and quotes may have hidden the name of a file.
+    flag_words "${words[*]:-}"
     theirs=("" ${words[@]+"${words[@]}"})
 }

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Chooses the user of a server that root starts with zkServer.sh: change_user. See decision 0171.
-: "${config:?}" "${verb:?}" "${zabra_unreadable?}"
+: "${config:?}" "${verb:?}" "${zabra_unreadable?}" "${zabra_caller_home?}" "${zabra_caller_cache?}"
 
 # unwritable PATH: names the path if the owner can neither write nor create it.
 unwritable() {
@@ -75,11 +75,17 @@ owner_problem() (
 # A server of root makes files that the owner of the data cannot write later. So that owner runs it, if the owner can.
 change_user() {
     local owner data as_owner problem
-    [ -z "$zabra_unreadable" ] && command -v setpriv >/dev/null || return 0
+    # The setpriv of BusyBox cannot change the user.
+    [[ -z $zabra_unreadable && $(setpriv --help 2>&1) == *--reuid* ]] || return 0
     data=$(setting dataDir)
     owner=$(stat -L -c %U "$data" 2>/dev/null)
     case $owner in '' | root | UNKNOWN) return 0 ;; esac
-    as_owner=(setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups)
+    # The server looks for its cache in its home. So it gets the owner's, unless an environment file has chosen one.
+    as_owner=(env)
+    [ "${XDG_CACHE_HOME:-}" != "$zabra_caller_cache" ] || as_owner+=(-u XDG_CACHE_HOME)
+    [ "${HOME:-}" != "$zabra_caller_home" ] ||
+        as_owner+=("HOME=$({ getent passwd "$owner" || grep "^$owner:" /etc/passwd; } 2>/dev/null | cut -d: -f6)")
+    as_owner+=(setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups)
     # Process 1 of a container ignores a signal that it does not handle.
     trap 'exit 143' TERM
     problem=$(owner_problem)

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,10 +49,18 @@ final class EnvironmentFilesTest {
             Files.createDirectories(home.resolve(each));
         }
         Files.createFile(home.resolve("lib/a.jar"));
-        Scripts.install(home, "zabra", "zkCli.sh", "zkEnv.sh", "zkServer.sh");
+        Scripts.install(home, userScripts().toArray(String[]::new));
         write("jre/release", "JAVA_VERSION=\"25.0.3\"");
         write("conf/zoo.cfg", "dataDir=" + home + "/data\nclientPort=2181");
         assertThat(write("jre/bin/java", JAVA).toFile().setExecutable(true)).isTrue();
+    }
+
+    private static List<String> userScripts() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("../bin"))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("zabra|zk.*"))
+                    .toList();
+        }
     }
 
     private Path write(String name, String text) throws IOException {
@@ -64,7 +73,7 @@ final class EnvironmentFilesTest {
                         .directory(home.toFile())
                         .redirectErrorStream(true);
         builder.environment().clear();
-        builder.environment().put("PATH", "/usr/bin:/bin");
+        builder.environment().put("PATH", Scripts.PATH);
         builder.environment().put("JDK", System.getProperty("java.home"));
         builder.environment().put("JARS", System.getProperty("java.class.path"));
         Process process = builder.start();
@@ -363,6 +372,151 @@ final class EnvironmentFilesTest {
         assertThat(run(START).said()).contains("byte-order mark", "QuorumPeerMain");
         assertThat(run(CHECK).said()).contains("byte-order mark");
         assertThat(checkAsJson().said()).contains("environment-untried", "byte-order mark");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SERVER_JVMFLAGS=-Da=b -Dpassword=secret",
+                "export SERVER_JVMFLAGS=-Da=b -Dpassword=secret",
+                "SERVER_JVMFLAGS = \"-Dpassword=secret\"",
+                ". /no/such/file",
+                "JVMFLAGS=$(no-such-command)",
+                "JVMFLAGS=$((1 / 0))",
+                "JVMFLAGS='-Dpassword=secret",
+                "JVMFLAGS=-Da=b\r",
+                "# old Mac\rJVMFLAGS=-Da=b",
+                "JVMFLAGS='-Da=b\u00A0-Dc=d'",
+                "JVMFLAGS='-Da=b\u202F-Dc=d'"
+            })
+    void aLineThatMayLoseFlagsIsAWarningOfBothChecks(String line) throws Exception {
+        write("conf/java.env", "ZK_SERVER_HEAP=99\n" + line);
+        Outcome configuration = runWithRealJava(CHECK + " --json 2>/dev/null");
+        assertThat(configuration.code()).isZero();
+        Outcome installation = checkAsJson();
+        assertThat(installation.said()).contains("environment-untried");
+        for (String said : List.of(configuration.said(), installation.said())) {
+            assertThat(said)
+                    .contains("may lack flags")
+                    .containsPattern("java.env.*line [23]")
+                    .doesNotContain("secret");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[ -f /no/such ] && . /no/such",
+                "echo 'java.env: in use' >&2",
+                "no-such-command 2>/dev/null",
+                "set -x; A='a: 1: b'",
+                "JVMFLAGS=-Dcity=Cit\u00E0"
+            })
+    void aHarmlessLineIsNoWarning(String line) throws Exception {
+        write("conf/java.env", line);
+        assertThat(run(CHECK).said()).doesNotContain("warning: ");
+    }
+
+    @Test
+    void aCarriageReturnIsNamedEvenIfJavaCannotStart() throws Exception {
+        write("conf/java.env", "JVMFLAGS=-Xmx99m\r");
+        for (String command : List.of(CHECK, "bin/zabra check conf/zoo.cfg")) {
+            assertThat(runWithRealJava(command).said())
+                    .contains("a carriage return in line 1", "Invalid maximum heap size");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "JVMFLAGS",
+                "SERVER_JVMFLAGS",
+                "JAVA_TOOL_OPTIONS",
+                "JDK_JAVA_OPTIONS",
+                "_JAVA_OPTIONS"
+            })
+    void anAgentIsOneWarningWhereverItsFlagStands(String variable) throws Exception {
+        String agent = "-javaagent:a.jar=secret";
+        write("inner", agent);
+        write("outer", "-XX:VMOptionsFile=inner");
+        for (String flags :
+                List.of(agent, agent + " -Da=\"b c\"", "@inner", "@outer", "\"@inner\"")) {
+            write("conf/java.env", "export " + variable + "='" + flags + "'");
+            assertThat(run(CHECK).said())
+                    .as(flags)
+                    .containsOnlyOnce("warning: the check has not tried -javaagent:a.jar.");
+        }
+    }
+
+    /** A command line for each script that users run. zkEnv.sh is read by the others. */
+    private static final List<String> USES =
+            List.of(
+                    "zabra version",
+                    "zabra server conf/zoo.cfg",
+                    "zabra server --check conf/zoo.cfg",
+                    "zabra check conf/zoo.cfg",
+                    "zkServer.sh start-foreground",
+                    "zkServer.sh version",
+                    "zkServer.sh stop",
+                    "zkCli.sh ls /",
+                    "zkCleanup.sh -n 3",
+                    "zkServer-initialize.sh --force --myid 1",
+                    "zkSnapShotToolkit.sh -json a",
+                    "zkSnapshotComparer.sh -l a -r b -b 1 -n 1",
+                    "zkSnapshotRecursiveSummaryToolkit.sh a / 1",
+                    "zkTxnLogToolkit.sh a");
+
+    /** Each setting ends with the start of a script's path. */
+    private static final List<String> CALLERS =
+            List.of(
+                    "CDPATH=.:/usr bin/",
+                    "CDPATH=/usr:. bin/",
+                    "IFS=/-:a bin/",
+                    "POSIXLY_CORRECT=1 bin/",
+                    "env SHELLOPTS=noglob:noclobber:errexit:nounset:allexport:keyword:posix bin/",
+                    "env BASHOPTS=failglob:nullglob:nocasematch:xpg_echo bin/",
+                    "env BASH_COMPAT=32 GLOBIGNORE='*' FUNCNEST=1 EXECIGNORE='*' bin/",
+                    "GREP_OPTIONS=--color=always QUOTING_STYLE=c TMOUT=1 bin/",
+                    "BASH_ENV=$PWD/profile bin/",
+                    "ZOOBINDIR=/opt/zookeeper/bin bin/",
+                    "for f in cd dirname readlink grep sed stat ls id echo printf pwd; do"
+                            + " eval \"$f() { return 9; }\"; export -f $f; done; bin/",
+                    "links/directory/",
+                    "links/files/",
+                    "links/directory/../links/files/",
+                    "PATH=$PWD/links/files:$PATH ",
+                    "bash bin/");
+
+    @Test
+    void theCallersShellChangesNothing() throws Exception {
+        assertThat(userScripts())
+                .filteredOn(name -> !name.equals("zkEnv.sh"))
+                .allMatch(name -> USES.stream().anyMatch(use -> use.startsWith(name + " ")));
+        write("conf/java.env", ". /no/such; JVMFLAGS=\"-Da=$(cd conf && echo b) -Dc=d\"");
+        write("profile", "set -f; IFS=-; shopt -s expand_aliases; alias grep=false; cd() { :; }");
+        run(
+                "mkdir -p links/files; cd links; ln -s ../bin directory; cd files;"
+                        + " for f in ../directory/z*; do ln -s $f .; done");
+        List<String> changed = new ArrayList<>();
+        for (String use : USES) {
+            Outcome plain = run("bin/" + use);
+            assertThat(plain.code()).as(plain.said()).isZero();
+            for (String caller : CALLERS) {
+                Outcome outcome = run(caller + use);
+                if (!outcome.equals(plain)) {
+                    changed.add(caller + use + ": " + outcome);
+                }
+            }
+        }
+        assertThat(changed).isEmpty();
+    }
+
+    @Test
+    void anEnvironmentFileDoesNotChangeTheScriptsShell() throws Exception {
+        write("conf/java.env", "JVMFLAGS='-Da=b -Dc=d'");
+        List<String> plain = List.of(javaCommand(START), javaCommand(CHECK));
+        write("conf/java.env", "JVMFLAGS='-Da=b -Dc=d'; export IFS=- GLOBIGNORE='*' CDPATH=/usr");
+        assertThat(List.of(javaCommand(START), javaCommand(CHECK))).isEqualTo(plain);
     }
 
     private Outcome checkAsJson() throws Exception {

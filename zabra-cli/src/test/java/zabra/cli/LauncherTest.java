@@ -63,7 +63,7 @@ final class LauncherTest {
                         .redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));
         builder.environment().clear();
-        builder.environment().put("PATH", "/usr/bin:/bin");
+        builder.environment().put("PATH", Scripts.PATH);
         builder.environment().putAll(environment);
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

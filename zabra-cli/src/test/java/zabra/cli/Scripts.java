@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 
 /** Copies the real scripts into the installation of a test. */
 final class Scripts {
+    /** Where the scripts find their programs. The property can name another Bash, or BusyBox. */
+    static final String PATH = System.getProperty("scripts.path", "/usr/bin:/bin");
+
     private Scripts() {}
 
     /** Copies these scripts of {@code bin}, and the files that they read. */

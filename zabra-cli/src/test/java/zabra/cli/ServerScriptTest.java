@@ -37,7 +37,7 @@ final class ServerScriptTest {
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("conf"));
         Scripts.install(home, "zkServer.sh", "zkEnv.sh");
-        install("exec bash -c 'exec -a \"zabra.cli.Main server\" sleep 300'");
+        install("exec bash -c 'exec -a \"zabra.cli.Main server\" /bin/sleep 300'");
         configure();
     }
 
@@ -69,7 +69,7 @@ final class ServerScriptTest {
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.command().addAll(List.of(arguments));
         builder.environment().clear();
-        builder.environment().put("PATH", home + "/bin:/usr/bin:/bin");
+        builder.environment().put("PATH", home + "/bin:" + Scripts.PATH);
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), said);
@@ -138,6 +138,19 @@ final class ServerScriptTest {
                                         + files))
                 .isZero();
         assertThat(run("start-foreground")).isEqualTo(new Outcome(0, user + "\n"));
+    }
+
+    @Test
+    void theOwnersServerGetsTheOwnersHomeUnlessAFileChoosesOne() throws Exception {
+        assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
+        install("echo \"$HOME ${XDG_CACHE_HOME:-}\"");
+        String start =
+                "HOME=/root XDG_CACHE_HOME=/root/.cache my*/bin/zkServer.sh start-foreground";
+        assertThat(shell("mkdir data; chown nobody data; chmod -R a+rX .")).isZero();
+        assertThat(shell("[ \"$(" + start + ")\" = \"$(echo ~nobody) \" ]")).isZero();
+
+        Files.writeString(home.resolve("conf/java.env"), "HOME=/own XDG_CACHE_HOME=/cache");
+        assertThat(shell("chmod -R a+rX .; [ \"$(" + start + ")\" = '/own /cache' ]")).isZero();
     }
 
     private int shell(String commands) throws Exception {

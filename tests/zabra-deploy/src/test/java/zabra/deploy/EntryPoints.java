@@ -53,7 +53,8 @@ final class EntryPoints {
             }
         }
         Files.createDirectories(root.resolve("app/bin/launcher"));
-        for (String script : List.of("zkServer.sh", "zkEnv.sh", "launcher/user.sh")) {
+        for (String script :
+                List.of("zkServer.sh", "zkEnv.sh", "launcher/shell.sh", "launcher/user.sh")) {
             Files.copy(Deploy.path("../bin/" + script), root.resolve("app/bin/" + script));
         }
         program("zabra", TELL);

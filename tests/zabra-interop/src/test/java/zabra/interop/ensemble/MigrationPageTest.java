@@ -45,7 +45,8 @@ final class MigrationPageTest {
         // Zabra's real script starts the server with the command zabra that lies beside it.
         Path scripts = Files.createDirectories(directory.resolve("zabra/bin"));
         Files.createDirectory(scripts.resolve("launcher"));
-        for (String name : List.of("zkServer.sh", "zkEnv.sh", "launcher/user.sh")) {
+        for (String name :
+                List.of("zkServer.sh", "zkEnv.sh", "launcher/shell.sh", "launcher/user.sh")) {
             Files.copy(
                     Path.of("../../bin", name),
                     scripts.resolve(name),
