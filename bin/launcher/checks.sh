@@ -66,7 +66,7 @@ read_environment() {
         # shellcheck disable=SC2016
         ZOOCFGDIR=$1 ZOOBINDIR=$home/bin "$BASH" -p -c '. "$ZOOBINDIR/zkEnv.sh" 2>&1 >&3; zabra_merge_flags
             unset ZABRA_CHECK_PROBLEMS ZABRA_CHECK_WARNINGS; export -n SHELLOPTS BASHOPTS
-            printf "\n%s\n" "$0"; export -p' "$begin" 3>&2 || true
+            printf "\n%s\n" "'"$begin"'"; export -p' 3>&2 || true
         printf '\n%s\n' "$end"
     } | LC_ALL=C sed "/^$end\$/q"
 }

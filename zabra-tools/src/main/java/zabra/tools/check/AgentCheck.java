@@ -48,7 +48,8 @@ record AgentCheck(Path process, String warned, CheckReport report) {
         untried.removeIf(agent -> warned.contains("has not tried " + agent + ". "));
         for (String agent : untried) {
             warn(
-                    "%s has the agent %s, and the check has not tried it on this Java. If Zabra is to get the agent, start a test server with it, and see that the agent works."
+                    ("%s has the agent %s, and the check has not tried it on this Java. Before you"
+                                    + " give Zabra the agent, see that it works in a test server.")
                             .formatted(zooKeeper, agent));
         }
         if (!unread.isEmpty()) {
