@@ -23,8 +23,7 @@ public final class StaleCache {
 
     /** Returns false at once if the JVM has the right classes. Otherwise it runs the main class. */
     public static boolean ranWithout(Class<?> main, String[] args) {
-        if (main.getClassLoader() != ClassLoader.getSystemClassLoader()
-                || !System.getProperty("java.vm.info").contains("sharing")) {
+        if (main.getClassLoader() != ClassLoader.getSystemClassLoader()) {
             return false;
         }
         String chosen = chosenCache(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -34,8 +33,10 @@ public final class StaleCache {
                         ? Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")
                         : Path.of(chosen);
         List<File> classPath = JarStamp.classPath();
+        // The question for sharing comes last, so that a training also loads the comparison.
         if ((chosen.isEmpty() && !Files.exists(cache))
-                || !JarStamp.isOfOtherJars(cache, !chosen.isEmpty(), classPath)) {
+                || !JarStamp.isOfOtherJars(cache, !chosen.isEmpty(), classPath)
+                || !System.getProperty("java.vm.info").contains("sharing")) {
             return false;
         }
         System.setProperty(PROPERTY, cache.toString());
