@@ -59,14 +59,11 @@ warn_of_character() {
     [ "$checking" != installation ] || echo "zabra: $warning" >&2
 }
 
-# read_environment DIRECTORY: prints the errors of the environment files, the line `begin`, and the commands that export the
-# variables. It stops at the line `end`, because a program that the files have started may keep the pipe open.
+# read_environment DIRECTORY: prints the output of exports.sh. It stops at the line `end`, because a program that the
+# environment files have started may keep the pipe open.
 read_environment() {
     {
-        # shellcheck disable=SC2016
-        ZOOCFGDIR=$1 ZOOBINDIR=$home/bin "$BASH" -p -c '. "$ZOOBINDIR/zkEnv.sh" 2>&1 >&3; zabra_merge_flags
-            unset ZABRA_CHECK_PROBLEMS ZABRA_CHECK_WARNINGS; export -n SHELLOPTS BASHOPTS
-            printf "\n%s\n" "'"$begin"'"; export -p' 3>&2 || true
+        ZOOCFGDIR=$1 ZOOBINDIR=$home/bin "$BASH" -p "$home/bin/launcher/exports.sh" "$begin" 3>&2 || true
         printf '\n%s\n' "$end"
     } | LC_ALL=C sed "/^$end\$/q"
 }

@@ -512,6 +512,15 @@ final class EnvironmentFilesTest {
     }
 
     @Test
+    void aCheckGetsEachValueUnchanged() throws Exception {
+        String value = "~/a 'b' \"$c\" & \\\n`d`";
+        write("value", value);
+        write("conf/java.env", "export VALUE=$(cat value)");
+        write("jre/bin/java", "#!/bin/sh\nprintf '<%s>' \"$VALUE\"");
+        assertThat(run("env no.name=1 " + CHECK).said()).endsWith("<" + value + ">");
+    }
+
+    @Test
     void anEnvironmentFileDoesNotChangeTheScriptsShell() throws Exception {
         write("conf/java.env", "JVMFLAGS='-Da=b -Dc=d'");
         List<String> plain = List.of(javaCommand(START), javaCommand(CHECK));
