@@ -106,7 +106,7 @@ jobs:
       - if: always()
         run: sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
       - if: inputs.coverage
-        run: bin/coverage -B -Dtest.groups.excluded=soak
+        run: dev/coverage -B -Dtest.groups.excluded=soak
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

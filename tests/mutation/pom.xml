@@ -11,7 +11,7 @@
     </parent>
     <artifactId>zabra-mutation</artifactId>
     <name>zabra-mutation</name>
-    <description>Runs PIT for bin/mutation-tests. Only the profile mutation builds it</description>
+    <description>Runs PIT for dev/mutation-tests. Only the profile mutation builds it</description>
 
     <dependencies>
         <dependency>

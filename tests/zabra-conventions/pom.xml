@@ -109,7 +109,7 @@
                 </dependency>
             </dependencies>
         </profile>
-        <!-- bin/format: rewrites every Java file of the repository. -->
+        <!-- dev/format: rewrites every Java file of the repository. -->
         <profile>
             <id>format</id>
             <activation>

@@ -1,4 +1,4 @@
-# All values, with their defaults. bin/reference copies them, and the comments that begin with "--", into docs/chart-values.md.
+# All values, with their defaults. dev/reference copies them, and the comments that begin with "--", into docs/chart-values.md.
 
 # -- How many servers vote: 3 survive one failure, and 5 survive two.
 replicas: 3

@@ -18,11 +18,11 @@ import org.pitest.mutationtest.config.ReportOptions;
 import org.pitest.mutationtest.config.SettingsFactory;
 import org.pitest.mutationtest.tooling.EntryPoint;
 
-/** The command {@code bin/mutation-tests}. */
+/** The command {@code dev/mutation-tests}. */
 public final class MutationTests {
     private static final String USAGE =
             """
-            Usage: bin/mutation-tests [--classes PATTERNS] [--tests PATTERNS] [--limit MILLIS] [--continue | --report]
+            Usage: dev/mutation-tests [--classes PATTERNS] [--tests PATTERNS] [--limit MILLIS] [--continue | --report]
               --classes   mutate only these classes, such as 'zabra.consensus.zab.Window*'
               --tests     run only these test classes, such as '*.WindowTest,*.LeadingTest'
               --limit     give each mutant only its quickest tests, for about this long in each pass

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 final class DocumentsTest {
     private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-    private static final Pattern COMMAND = Pattern.compile("(?m)(?<![\\w/.-])(bin/[\\w.-]+)");
+    private static final Pattern COMMAND = Pattern.compile("(?m)(?<![\\w/.-])((?:bin|dev)/[\\w.-]+)");
     private static final Pattern SOURCE_FILE =
-            Pattern.compile("`((?:zabra-[a-z]+|tests|bin|docs|\\.ci)/[\\w./-]+)`");
+            Pattern.compile("`((?:zabra-[a-z]+|tests|bin|dev|docs|\\.ci)/[\\w./-]+)`");
 
     private static final Pattern CLASS = Pattern.compile("`(zabra(?:\\.[a-z]\\w*)+\\.[A-Z]\\w*)`");
     private static final Pattern TEST = Pattern.compile("`(\\w+Test)(?:\\.(\\w+))?`");
@@ -122,7 +122,7 @@ final class DocumentsTest {
     @Test
     void commandsAreExecutable() throws IOException {
         List<String> plain =
-                Stream.of("bin", ".ci")
+                Stream.of("bin", "dev", ".ci")
                         .flatMap(each -> list(repository.root().resolve(each)))
                         .filter(file -> !Files.isDirectory(file) && !Files.isExecutable(file))
                         .map(repository::name)

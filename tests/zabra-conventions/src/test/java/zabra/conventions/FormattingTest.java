@@ -12,7 +12,7 @@ final class FormattingTest {
     @Test
     void everySourceIsFormatted() throws IOException {
         assertThat(SourceFormat.check(Repository.ofWorkingDirectory(), false))
-                .as("not formatted: run bin/format")
+                .as("not formatted: run dev/format")
                 .isEmpty();
     }
 

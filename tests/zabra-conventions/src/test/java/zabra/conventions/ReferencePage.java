@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A page in docs with generated parts. Tests compare them, and {@code bin/reference} writes them.
+ * A page in docs with generated parts. Tests compare them, and {@code dev/reference} writes them.
  */
 public record ReferencePage(String name) {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -38,7 +38,7 @@ public record ReferencePage(String name) {
     /** Checks or writes the text between the two marks of a section. */
     public void expectSection(String section, String content) throws IOException {
         String text = text();
-        String begin = "<!-- " + section + ": written by bin/reference -->";
+        String begin = "<!-- " + section + ": written by dev/reference -->";
         String end = "<!-- end of " + section + " -->";
         assertThat(text).contains(begin, end);
         expect(
@@ -56,7 +56,7 @@ public record ReferencePage(String name) {
             Files.writeString(file(), content);
         }
         assertThat(file())
-                .as("%s is stale: run bin/reference", name)
+                .as("%s is stale: run dev/reference", name)
                 .usingCharset("UTF-8")
                 .hasContent(content);
     }

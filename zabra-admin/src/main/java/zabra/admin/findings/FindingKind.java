@@ -9,7 +9,7 @@ import zabra.admin.findings.Finding.Severity;
 
 /**
  * Declares every finding of {@code zabra status} and {@code zabra check}. The status lists findings
- * of one severity in this order. {@code bin/reference} writes docs/findings.md from these
+ * of one severity in this order. {@code dev/reference} writes docs/findings.md from these
  * declarations. Scripts and {@code --accept} use the ids, so a released id must stay.
  */
 public enum FindingKind {
