@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Subcommand;
 import zabra.peer.access.RuleText;
@@ -161,38 +162,46 @@ public final class AccessCommand extends Subcommand {
                         : RuleFile.read(Path.of(operand));
         AccessChanges changes = new AccessChanges(report, line);
         connection.requireOneTarget();
-        return connection.administer(servers -> {
-            AccessAdmin admin = new AccessAdmin(servers, line);
-            int code =
-                    switch (action) {
-                        case SHOW -> views.show(admin.survey());
-                        case SUGGEST -> views.suggest(admin.survey());
-                        case RULES -> views.rules(admin.survey());
-                        case EXPLAIN ->
-                                views.explain(
-                                        AccessViews.enforced(admin.survey()), operand, identities);
-                        case UNUSED -> views.unused(admin.survey(), Optional.ofNullable(unusedFor));
-                        case WATCH ->
-                                changes.watched(
-                                        forget
-                                                ? admin.forget()
-                                                : admin.watch(System.currentTimeMillis()));
-                        case REHEARSE ->
-                                changes.rehearsed(
-                                        operand,
-                                        admin.rehearse(
-                                                stop ? Optional.empty() : Optional.of(rules)));
-                        case APPLY ->
-                                changes.applied(
-                                        views.review(rules, operand, admin.survey()),
-                                        admin.apply(rules, revertAfter, Set.copyOf(without)));
-                        case CONFIRM -> changes.confirmed(admin.confirm());
-                        case REVERT -> changes.removed(admin.revert());
-                        case OFF -> changes.removed(admin.off());
-                    };
-            // Without a quorum, the rules that a server shows may have been replaced.
-            return servers.hasQuorum() ? code : 1;
-        });
+        return new Connections(connection)
+                .administer(servers -> {
+                    AccessAdmin admin = new AccessAdmin(servers, line);
+                    int code =
+                            switch (action) {
+                                case SHOW -> views.show(admin.survey());
+                                case SUGGEST -> views.suggest(admin.survey());
+                                case RULES -> views.rules(admin.survey());
+                                case EXPLAIN ->
+                                        views.explain(
+                                                AccessViews.enforced(admin.survey()),
+                                                operand,
+                                                identities);
+                                case UNUSED ->
+                                        views.unused(
+                                                admin.survey(), Optional.ofNullable(unusedFor));
+                                case WATCH ->
+                                        changes.watched(
+                                                forget
+                                                        ? admin.forget()
+                                                        : admin.watch(System.currentTimeMillis()));
+                                case REHEARSE ->
+                                        changes.rehearsed(
+                                                operand,
+                                                admin.rehearse(
+                                                        stop
+                                                                ? Optional.empty()
+                                                                : Optional.of(rules)));
+                                case APPLY ->
+                                        changes.applied(
+                                                views.review(rules, operand, admin.survey()),
+                                                admin.apply(
+                                                        rules, revertAfter, Set.copyOf(without)));
+                                case CONFIRM -> changes.confirmed(admin.confirm());
+                                case REVERT -> changes.removed(admin.revert());
+                                case OFF -> changes.removed(admin.off());
+                            };
+                    // Without a quorum, the rules that a server shows may have been replaced.
+                    return servers.hasQuorum() ? code : 1;
+                });
     }
 
     private void checkOptions() {

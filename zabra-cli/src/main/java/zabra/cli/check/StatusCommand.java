@@ -13,6 +13,7 @@ import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.verdict.Assessment;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
@@ -136,14 +137,14 @@ public final class StatusCommand extends Subcommand {
             connection.takeServers(subject);
         }
         try {
-            return connection.endpointsOfAnyMember();
+            return new Connections(connection).endpointsOfAnyMember();
         } catch (IOException e) {
             // A server that runs can tell what is wrong with its files.
             if (connection.isLocal()
                     && !connection.hasServers()
                     && LocalTarget.ifRunning(connection.location()).isPresent()) {
                 report.warn(Failure.text(e));
-                return connection.endpoints();
+                return new Connections(connection).endpoints();
             }
             throw e;
         }

@@ -59,7 +59,7 @@ public final class AskCommand extends Subcommand {
 
     private String ask() throws IOException, InterruptedException {
         if (connection.isLocal()) {
-            return connection.target().local().orElseThrow().ask(word);
+            return new Connections(connection).target().local().orElseThrow().ask(word);
         }
         InetSocketAddress server = connection.servers().servers().getFirst();
         ClientSettings settings = connection.settings();
@@ -68,7 +68,9 @@ public final class AskCommand extends Subcommand {
             return FourLetterWord.ask(server, word, TIMEOUT_MILLIS, sockets);
         } catch (IOException e) {
             throw new IOException(
-                    Failure.text(e) + connection.adviceToReach(settings.tls().isPresent()), e);
+                    Failure.text(e)
+                            + new ConnectionAdvice(connection).toReach(settings.tls().isPresent()),
+                    e);
         }
     }
 }

@@ -1,15 +1,14 @@
 package zabra.cli.client;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Stack;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -22,26 +21,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
-import zabra.admin.operations.AdminException;
-import zabra.client.ClientException;
 import zabra.client.ConnectString;
-import zabra.client.ZabraClient;
-import zabra.protocol.ErrorCode;
-import zabra.server.config.ServerConfig;
 import zabra.storage.EditedLines;
-import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
-import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
-import zabra.tools.connect.Endpoints;
-import zabra.tools.connect.LocalTarget;
-import zabra.tools.connect.Purpose;
-import zabra.tools.connect.ServerAddress;
 import zabra.tools.data.DataLocation;
 
 /**
  * The options of every command that connects: to which servers, how, and as whom. A command leaves
- * out those that could have no effect on it.
+ * out those that could have no effect on it. {@link Connections} connects with them.
  */
 public final class ConnectionOptions {
     /** The label of the optional last argument, which means the same as {@code --local}. */
@@ -51,7 +39,6 @@ public final class ConnectionOptions {
     public static final String HIDDEN_LOGIN = "SCHEME:SECRET";
 
     private static final String SERVERS_DEFAULT = "localhost:2181";
-    private static final Duration LONG_SESSION = Duration.ofSeconds(30);
 
     @Option(
             names = {"-s", "--server"},
@@ -248,8 +235,7 @@ public final class ConnectionOptions {
     /** The TLS and SASL settings, from the options and from the JVM's flags. */
     public ClientSettings settings() throws IOException {
         return ClientSettings.read(tls, properties)
-                .withOptionalLogin(
-                        warning -> command.commandLine().getErr().println("zabra: " + warning));
+                .withOptionalLogin(warning -> err().println("zabra: " + warning));
     }
 
     public List<Credential> credentials() throws IOException {
@@ -280,9 +266,7 @@ public final class ConnectionOptions {
         try {
             String text = EditedLines.text(authFile);
             if (text.isBlank()) {
-                command.commandLine()
-                        .getErr()
-                        .println(
+                err().println(
                                 "warning: %s is empty, so it gives no login. It needs a line such as digest:super:PASSWORD"
                                         .formatted(authFile));
             }
@@ -292,167 +276,11 @@ public final class ConnectionOptions {
         }
     }
 
-    /**
-     * How a command with only one session connects.
-     *
-     * @param local empty without {@code --local}
-     */
-    public record Target(Connector connector, Optional<LocalTarget> local) {}
-
     /** For a command that must not leave open which ensemble it changes. */
     public void requireOneTarget() {
         if (isLocal() && hasServers()) {
             throw usage("Give either --server or a local server");
         }
-    }
-
-    public Target target() throws IOException, InterruptedException {
-        requireOneTarget();
-        Optional<LocalTarget> own = localTarget();
-        return own.isPresent()
-                ? new Target(own.get().connector().with(credentials()), own)
-                : new Target(settings().connector().with(credentials()), own);
-    }
-
-    /** What a command does in its session. */
-    public interface Work<T> {
-        T run(ZabraClient client) throws IOException, InterruptedException;
-    }
-
-    /** Opens a session with this timeout, does the work, and closes the session. */
-    <T> T run(Duration timeout, Work<T> work) throws IOException, InterruptedException {
-        ConnectString to = isLocal() ? LocalTarget.ADDRESS : servers();
-        Target target = target();
-        try (ZabraClient client = target.connector().client(to, timeout).connect()) {
-            for (Credential credential : target.connector().credentials()) {
-                credential.addTo(client).await();
-            }
-            return work.run(client);
-        } catch (ClientException e) {
-            throw explained(e, target.connector());
-        }
-    }
-
-    private IOException explained(ClientException failure, Connector connector) {
-        String message =
-                isLocal() ? LocalTarget.withoutAddress(failure.getMessage()) : failure.getMessage();
-        return new IOException(message + advice(failure, connector), failure);
-    }
-
-    /** The same for work on a whole subtree, which takes long and needs full paths. */
-    public <T> T run(Work<T> work) throws IOException, InterruptedException {
-        addresses();
-        return run(LONG_SESSION, work);
-    }
-
-    private String advice(ClientException failure, Connector connector) {
-        return switch (failure.code()) {
-            case NOAUTH ->
-                    ". Use --auth-file with the owner or the super user, or --local"
-                            + (connector.credentials().isEmpty()
-                                    ? ""
-                                    : ". A wrong digest password also causes this error");
-            case CONNECTIONLOSS ->
-                    failure.isUncertain() || isLocal() ? "" : adviceToReach(connector.usesTls());
-            default -> "";
-        };
-    }
-
-    /**
-     * What to check if the servers of {@code --server} cannot be reached. It follows the reason.
-     */
-    String adviceToReach(boolean usesTls) {
-        return ". Check that "
-                + serversText()
-                + " is the client port of a running server"
-                + (usesTls
-                        ? ", and that this port uses TLS. The server's certificate must have that"
-                              + " host name, and each side must trust the authority of the other's"
-                              + " certificate"
-                        : ". Name another server with --server, and add --tls if the port uses"
-                                + " TLS");
-    }
-
-    /** What a command does with all members. */
-    public interface Administration<T> {
-        T run(AdminClient servers) throws IOException, InterruptedException;
-    }
-
-    /** Does the work, and warns of members that were not reached at their client addresses. */
-    public <T> T administer(Administration<T> work) throws IOException, InterruptedException {
-        addresses();
-        Endpoints endpoints = endpoints();
-        try (AdminClient client = new AdminClient(endpoints, Purpose.OPERATIONS)) {
-            T result = work.run(client);
-            client.warnings()
-                    .forEach(line -> command.commandLine().getErr().println("warning: " + line));
-            return result;
-        } catch (ClientException e) {
-            throw explained(e, endpoints.connector());
-        } catch (AdminException e) {
-            throw e.getCause() instanceof ClientException cause
-                            && cause.code() == ErrorCode.CONNECTIONLOSS
-                    ? explained(cause, endpoints.connector())
-                    : e;
-        }
-    }
-
-    /** How to reach the members. A local server's zoo.cfg supplies what the options do not say. */
-    public Endpoints endpoints() throws IOException, InterruptedException {
-        List<InetSocketAddress> named = servers().servers();
-        Optional<LocalTarget> target = localTarget();
-        ClientSettings settings = settings();
-        List<Credential> credentials = credentials();
-        if (target.isEmpty()) {
-            return Endpoints.of(named, settings.connector().with(credentials));
-        }
-        List<ServerAddress> given =
-                hasServers() ? named.stream().map(ServerAddress::of).toList() : List.of();
-        try {
-            if (location().isConfigured()) {
-                ServerConfig config = location().config();
-                return hasServers()
-                        ? Endpoints.of(
-                                config, given, settings.connector().with(credentials), target)
-                        : Endpoints.of(
-                                config,
-                                ServerAddress.of(config).stream()
-                                        .filter(ServerAddress::isOwn)
-                                        .toList(),
-                                settings.connector(config).with(credentials),
-                                target);
-            }
-        } catch (IOException e) {
-            // The server may have got more settings elsewhere. Only other members need them.
-        }
-        Connector connector = settings.connector().with(credentials);
-        return new Endpoints(
-                given,
-                Optional.empty(),
-                connector,
-                target,
-                connector.hasLogin() || connector.usesTls());
-    }
-
-    /**
-     * For a look at the members. The server of a zoo.cfg may be stopped, frozen, or another user's.
-     */
-    public Endpoints endpointsOfAnyMember() throws IOException, InterruptedException {
-        List<ServerAddress> named = addresses().stream().distinct().map(ServerAddress::of).toList();
-        if (!isLocal() || !location().isConfigured()) {
-            requireOneTarget();
-            return endpoints();
-        }
-        ServerConfig config = location().config();
-        List<ServerAddress> given = hasServers() ? named : ServerAddress.of(config);
-        if (given.isEmpty()) {
-            throw new IOException(location().place() + " names no client port. Add --server");
-        }
-        // --server may name another ensemble.
-        Optional<LocalTarget> target =
-                hasServers() ? Optional.empty() : LocalTarget.ifRunning(location());
-        return Endpoints.of(
-                config, given, settings().connector(config).with(credentials()), target);
     }
 
     /** Makes {@code --server} the only server, for a command that also reads the local files. */
@@ -468,8 +296,8 @@ public final class ConnectionOptions {
         return new DataLocation(local, null);
     }
 
-    private Optional<LocalTarget> localTarget() throws IOException, InterruptedException {
-        return isLocal() ? Optional.of(LocalTarget.of(location())) : Optional.empty();
+    PrintWriter err() {
+        return command.commandLine().getErr();
     }
 
     private ParameterException usage(String text) {

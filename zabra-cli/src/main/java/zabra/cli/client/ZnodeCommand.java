@@ -27,19 +27,20 @@ abstract class ZnodeCommand extends Subcommand {
 
     @Override
     protected final int run() throws IOException, InterruptedException {
-        return connection.run(
-                SESSION_TIMEOUT,
-                client -> {
-                    try {
-                        run(client);
-                    } catch (ClientException e) {
-                        String cure = cures().get(e.code());
-                        if (cure == null) {
-                            throw e;
-                        }
-                        throw new IOException(e.getMessage() + ". " + cure, e);
-                    }
-                    return 0;
-                });
+        return new Connections(connection)
+                .run(
+                        SESSION_TIMEOUT,
+                        client -> {
+                            try {
+                                run(client);
+                            } catch (ClientException e) {
+                                String cure = cures().get(e.code());
+                                if (cure == null) {
+                                    throw e;
+                                }
+                                throw new IOException(e.getMessage() + ". " + cure, e);
+                            }
+                            return 0;
+                        });
     }
 }

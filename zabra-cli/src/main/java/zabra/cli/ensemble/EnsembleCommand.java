@@ -13,6 +13,7 @@ import zabra.admin.reports.LeaderMove;
 import zabra.admin.survey.EnsembleStatus;
 import zabra.admin.survey.MemberStatus;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.ShutdownHook;
 import zabra.cli.terminal.Subcommand;
@@ -167,7 +168,9 @@ public final class EnsembleCommand extends Subcommand {
                         && connection.isLocal()
                         && connection.location().isConfigured()
                         && LocalTarget.ifRunning(connection.location()).isEmpty();
-        return withoutLocalServer ? connection.endpointsOfAnyMember() : connection.endpoints();
+        return withoutLocalServer
+                ? new Connections(connection).endpointsOfAnyMember()
+                : new Connections(connection).endpoints();
     }
 
     private int lead(RemoteEnsemble live, long sid) throws IOException, InterruptedException {

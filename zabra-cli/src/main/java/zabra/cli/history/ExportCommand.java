@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.Subcommand;
@@ -90,13 +91,14 @@ public final class ExportCommand extends Subcommand {
         try (SourceOptions _ = source) {
             Export.Summary summary =
                     source == null
-                            ? connection.run(client ->
-                                    write(
-                                            Export.ofEnsemble(
-                                                    client,
-                                                    connection.describe(),
-                                                    path,
-                                                    report::progress)))
+                            ? new Connections(connection)
+                                    .run(client ->
+                                            write(
+                                                    Export.ofEnsemble(
+                                                            client,
+                                                            connection.describe(),
+                                                            path,
+                                                            report::progress)))
                             : write(Export.ofPast(tree(), path, report::progress));
             report.summary(
                     new JsonObject()

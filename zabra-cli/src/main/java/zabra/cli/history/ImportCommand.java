@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
@@ -75,15 +76,18 @@ public final class ImportCommand extends Subcommand {
 
     private int run(Path export, String name) throws IOException, InterruptedException {
         String servers = connection.describe();
-        return connection.run(client -> {
-            Import work = new Import(client, export, name, target, merge.rules(), report::progress);
-            Plan plan = merge.plan(work, servers, false, report);
-            work.notes().forEach(report::say);
-            JsonObject json = new JsonObject().put("notes", work.notes());
-            merge.sayRules(connection, client, json, report);
-            boolean applied = merge.apply(work, plan, json, report);
-            report.result(() -> json, () -> MergeOptions.outcome(plan, applied));
-            return 0;
-        });
+        return new Connections(connection)
+                .run(client -> {
+                    Import work =
+                            new Import(
+                                    client, export, name, target, merge.rules(), report::progress);
+                    Plan plan = merge.plan(work, servers, false, report);
+                    work.notes().forEach(report::say);
+                    JsonObject json = new JsonObject().put("notes", work.notes());
+                    merge.sayRules(connection, client, json, report);
+                    boolean applied = merge.apply(work, plan, json, report);
+                    report.result(() -> json, () -> MergeOptions.outcome(plan, applied));
+                    return 0;
+                });
     }
 }

@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
@@ -121,28 +122,29 @@ public final class UndoCommand extends Subcommand {
     }
 
     private int merge(
-            String servers, ConnectionOptions.Work<PastMerge> work, JsonObject json, long staying)
+            String servers, Connections.Work<PastMerge> work, JsonObject json, long staying)
             throws IOException, InterruptedException {
-        return connection.run(client -> {
-            PastMerge undo = work.run(client);
-            Plan plan = merge.plan(undo, servers, values.isGiven(), report);
-            if (!values.isGiven() && plan.discardsValues()) {
-                report.say("To see the data and the ACLs, run the command with --values.");
-            }
-            merge.sayRules(connection, client, json, report);
-            boolean applied = merge.apply(undo, plan, json, report);
-            Leftovers leftovers = undo.leftovers();
-            json.put("notBack", leftovers.count());
-            if (leftovers.count() > 0) {
-                return sayLeftovers(leftovers, applied, json);
-            }
-            String others =
-                    staying == 0
-                            ? ""
-                            : " Deletes outside the accident, which stay: " + staying + ".";
-            report.result(() -> json, () -> MergeOptions.outcome(plan, applied) + others);
-            return 0;
-        });
+        return new Connections(connection)
+                .run(client -> {
+                    PastMerge undo = work.run(client);
+                    Plan plan = merge.plan(undo, servers, values.isGiven(), report);
+                    if (!values.isGiven() && plan.discardsValues()) {
+                        report.say("To see the data and the ACLs, run the command with --values.");
+                    }
+                    merge.sayRules(connection, client, json, report);
+                    boolean applied = merge.apply(undo, plan, json, report);
+                    Leftovers leftovers = undo.leftovers();
+                    json.put("notBack", leftovers.count());
+                    if (leftovers.count() > 0) {
+                        return sayLeftovers(leftovers, applied, json);
+                    }
+                    String others =
+                            staying == 0
+                                    ? ""
+                                    : " Deletes outside the accident, which stay: " + staying + ".";
+                    report.result(() -> json, () -> MergeOptions.outcome(plan, applied) + others);
+                    return 0;
+                });
     }
 
     /** Returns the exit code. A dry run has done its job, whatever its plan leaves out. */

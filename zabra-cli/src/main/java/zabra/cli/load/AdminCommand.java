@@ -8,6 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.TypeConversionException;
 import zabra.admin.survey.Result;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonRecords;
 import zabra.protocol.Paths;
@@ -24,14 +25,15 @@ abstract class AdminCommand extends Subcommand {
 
     final <T extends Record> int show(Work<T> work, Function<Result<T>, List<String>> text)
             throws IOException, InterruptedException {
-        return connection.administer(servers -> {
-            Result<T> result = work.run(servers);
-            report.result(
-                    () -> JsonRecords.write(result).put("quorum", servers.hasQuorum()),
-                    () -> String.join("\n", text.apply(result)));
-            LoadText.warnings(result).forEach(report::warn);
-            return 0;
-        });
+        return new Connections(connection)
+                .administer(servers -> {
+                    Result<T> result = work.run(servers);
+                    report.result(
+                            () -> JsonRecords.write(result).put("quorum", servers.hasQuorum()),
+                            () -> String.join("\n", text.apply(result)));
+                    LoadText.warnings(result).forEach(report::warn);
+                    return 0;
+                });
     }
 
     static final class SessionId implements ITypeConverter<String> {

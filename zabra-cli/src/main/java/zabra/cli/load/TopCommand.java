@@ -4,6 +4,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.tools.load.View;
 
@@ -39,9 +40,10 @@ public final class TopCommand extends AdminCommand {
                                     result,
                                     shown.view == View.LOAD ? OVERVIEW_ROWS : Integer.MAX_VALUE));
         }
-        return connection.administer(servers -> {
-            new TopScreen(servers, shown).run();
-            return 0;
-        });
+        return new Connections(connection)
+                .administer(servers -> {
+                    new TopScreen(servers, shown).run();
+                    return 0;
+                });
     }
 }

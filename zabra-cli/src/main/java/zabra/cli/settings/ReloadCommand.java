@@ -11,6 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.admin.reports.Reload;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ShutdownHook;
 import zabra.cli.terminal.Subcommand;
@@ -68,12 +69,14 @@ public final class ReloadCommand extends Subcommand {
         ReloadRun run = new ReloadRun(all);
         // The search for the members waits for a slow server, so Ctrl-C is likely then.
         try (var _ = new ShutdownHook(() -> interrupt(run))) {
-            return connection.administer(client -> {
-                int code = reload(client, run);
-                // The search has used the modes of the changed file, so its warnings would mislead.
-                client.forgetMembers();
-                return code;
-            });
+            return new Connections(connection)
+                    .administer(client -> {
+                        int code = reload(client, run);
+                        // The search has used the modes of the changed file, so its warnings would
+                        // mislead.
+                        client.forgetMembers();
+                        return code;
+                    });
         }
     }
 

@@ -10,6 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.client.Connections;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TextEncoding;
@@ -80,7 +81,7 @@ public final class ShellCommand extends Subcommand {
         boolean attended = console != null && console.isTerminal();
         boolean coloured = attended && System.getenv("NO_COLOR") == null;
 
-        ConnectionOptions.Target target = options.target();
+        Connections.Target target = new Connections(options).target();
         String servers = options.serversText();
         Output output = new Output(report.out(), report.err(), report.isJson(), attended, coloured);
         Connection connection =

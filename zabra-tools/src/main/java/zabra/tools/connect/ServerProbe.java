@@ -1,27 +1,14 @@
 package zabra.tools.connect;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
-import java.security.cert.CertificateException;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
 import zabra.admin.findings.Finding;
-import zabra.admin.operations.AdminException;
-import zabra.admin.operations.Call;
-import zabra.admin.operations.Operations;
-import zabra.admin.operations.OwnWord;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.OwnFinding;
 import zabra.admin.reports.ServerFacts.Setting;
@@ -33,22 +20,14 @@ import zabra.admin.survey.MemberStatus.Mode;
 import zabra.admin.survey.MemberStatus.Obstacle;
 import zabra.admin.survey.Roster;
 import zabra.admin.verdict.Findings;
-import zabra.client.ClientException;
-import zabra.client.FourLetterWord;
 import zabra.client.Sockets;
-import zabra.client.ZabraClient;
-import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
-import zabra.json.JsonReader;
-import zabra.peer.access.StoredAccess;
-import zabra.peer.tenant.LimitText;
-import zabra.protocol.ErrorCode;
 import zabra.protocol.WordAnswer;
 import zabra.protocol.Zxid;
 
 /**
- * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
- * session. Values that it does not report are empty. Not thread-safe.
+ * The status of a running Zabra or ZooKeeper server, as its {@link ServerAnswers} show it. Values
+ * that it does not report are empty. Not thread-safe.
  */
 public final class ServerProbe {
 
@@ -56,175 +35,38 @@ public final class ServerProbe {
     private static final List<String> SHARED_KEYS =
             List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout");
 
-    private static final String ZABRA = "-zabra-";
-
     private static final int CATCH_UP_SECONDS = 3;
     private static final long PAUSE_NANOS = 100_000_000L;
-    private static final WordAnswer NONE = new WordAnswer("");
 
     private final ServerAddress target;
-    private final Sockets sockets;
-    private final int timeoutMillis;
-    private final Set<String> refused = new LinkedHashSet<>();
-    private String connectError = "";
-    private String loginError = "";
-    private boolean serves = true;
-    private Obstacle obstacle = Obstacle.NONE;
-    private boolean hasLimits;
-    private boolean hasRules;
-    private boolean refusesFacts;
+    private final ServerAnswers answers = new ServerAnswers();
+    private final WordProbe words;
+    private final SessionProbe session;
     private boolean hadSession;
-    private long zxid = -1;
-    private WordAnswer summary = NONE;
-    private WordAnswer monitor = NONE;
-    private WordAnswer configured = NONE;
-    private Optional<Membership> membership = Optional.empty();
-    private Optional<ServerFacts> facts = Optional.empty();
-    private OptionalLong clockAheadMillis = OptionalLong.empty();
-    private OptionalLong toldId = OptionalLong.empty();
     private Optional<Finding> lag = Optional.empty();
 
-    private ServerProbe(ServerAddress target, Sockets sockets, int timeoutMillis) {
-        this.timeoutMillis = timeoutMillis;
+    private ServerProbe(ServerAddress target, Sockets sockets, Purpose purpose) {
         this.target = target;
-        this.sockets = sockets;
+        words = new WordProbe(target.address(), sockets, purpose, answers);
+        session = new SessionProbe(target.address(), words, answers);
     }
 
     /**
      * Asks by four-letter words, which write nothing. Takes seconds if the server does not answer.
      */
     public static ServerProbe byWords(ServerAddress target, Sockets sockets, Purpose purpose) {
-        ServerProbe probe = new ServerProbe(target, sockets, purpose.wordMillis);
-        probe.askWords(purpose);
+        ServerProbe probe = new ServerProbe(target, sockets, purpose);
+        probe.words.ask(purpose);
         return probe;
-    }
-
-    private void askWords(Purpose purpose) {
-        try {
-            summary = word("srvr");
-            zxid = summary.zxid().orElse(-1);
-            if (serves && refused.isEmpty() && mode().isEmpty()) {
-                throw new IOException("it sent no status; if the port needs TLS, try --tls");
-            }
-            // A server without a quorum does not say which product it is.
-            if (isZabra() || !serves) {
-                askFacts();
-            }
-            if (facts.isPresent() && (purpose.isStatus() || purpose == Purpose.OPERATIONS)) {
-                return;
-            }
-            monitor = word("mntr");
-            configured = word("conf");
-            String conf = configured.text();
-            int members = conf.indexOf("\nmembership:");
-            if (members >= 0) {
-                member(conf.substring(conf.indexOf('\n', members + 1) + 1));
-            }
-        } catch (IOException e) {
-            obstacle = obstacle(e);
-            connectError = e.getMessage() == null ? e.toString() : e.getMessage();
-        }
-    }
-
-    private static Obstacle obstacle(IOException failure) {
-        Throwable cause = failure.getCause();
-        if (failure instanceof SocketTimeoutException) {
-            return Obstacle.SILENCE;
-        } else if (failure instanceof SSLHandshakeException
-                && cause instanceof CertificateException) {
-            return Obstacle.WRONG_CERTIFICATE;
-        } else if (cause instanceof ConnectException) {
-            return Obstacle.PORT_CLOSED;
-        }
-        // A failure before the connection has its reason as the cause.
-        boolean connected =
-                failure instanceof SSLException
-                        || (cause == null && !(failure instanceof UnknownHostException));
-        return connected ? Obstacle.HANGS_UP : Obstacle.UNREACHABLE;
-    }
-
-    /** Also true for a server without a quorum, whose {@code srvr} names no product. */
-    public boolean runsZabra() {
-        return isZabra() || hasFacts() || refusesFacts;
-    }
-
-    public boolean isStandalone() {
-        return Mode.of(mode()) == Mode.ELSEWHERE;
-    }
-
-    /** Whether the server has said that it is Zabra. */
-    public boolean isZabra() {
-        return summary.build().contains(ZABRA);
-    }
-
-    /** Other products and older releases hang up. */
-    private void askFacts() {
-        try {
-            String text = text(OwnWord.SAFE.text());
-            refusesFacts = new WordAnswer(text).isRefused();
-            if (refusesFacts) {
-                obstacle = Obstacle.NOT_ALLOWED;
-                toldId =
-                        OptionalLong.of(
-                                Operations.MYID
-                                        .call()
-                                        .read(JsonReader.read(text(OwnWord.MYID.text())))
-                                        .id());
-            } else {
-                take(
-                        Operations.FACTS.call().read(JsonReader.read(text)),
-                        System.currentTimeMillis());
-            }
-        } catch (IOException e) {
-            if (!refusesFacts
-                    && (MemberStatus.hasFacts(MemberStatus.version(summary.build()))
-                            || e instanceof SocketTimeoutException)) {
-                noteLate();
-            }
-        }
-    }
-
-    private String text(String word) throws IOException {
-        return FourLetterWord.ask(target.address(), word, timeoutMillis, sockets);
-    }
-
-    /** The question for the facts has got no answer in time. */
-    void noteLate() {
-        if (facts.isEmpty() && connectError.isEmpty()) {
-            obstacle = Obstacle.LATE;
-        }
-    }
-
-    public boolean hasFacts() {
-        return facts.isPresent();
-    }
-
-    /** Whether the server has facts that it has not told this user. */
-    boolean hidesFacts() {
-        return refusesFacts && facts.isEmpty();
-    }
-
-    /** Takes the facts that have arrived at this time of our clock. */
-    void take(ServerFacts told, long wallMillis) {
-        facts = Optional.of(told);
-        if (connectError.isEmpty()) {
-            obstacle = Obstacle.NONE;
-        }
-        membership = told.membership().or(() -> membership);
-        // A server that is cut off still has its old role in srvr.
-        serves &= !told.state().role().equals("looking");
-        told.state()
-                .time()
-                .ifPresent(time -> clockAheadMillis = OptionalLong.of(time - wallMillis));
     }
 
     /** Sends a word that only Zabra knows. The answer is empty if the server is something else. */
     public static String askZabra(InetSocketAddress address, Sockets sockets, String word)
             throws IOException {
-        ServerProbe probe =
-                new ServerProbe(ServerAddress.of(address), sockets, Purpose.STATUS.wordMillis);
-        probe.summary = probe.word("srvr");
-        return probe.isZabra() ? probe.word(word).text() : "";
+        ServerAnswers answers = new ServerAnswers();
+        WordProbe words = new WordProbe(address, sockets, Purpose.STATUS, answers);
+        answers.summary = words.word("srvr");
+        return answers.isZabra() ? words.word(word).text() : "";
     }
 
     /**
@@ -233,152 +75,84 @@ public final class ServerProbe {
      */
     public static long committedZxid(InetSocketAddress address, Sockets sockets)
             throws IOException {
-        ServerProbe probe =
-                new ServerProbe(ServerAddress.of(address), sockets, Purpose.CHECK.wordMillis);
-        probe.summary = probe.word("srvr");
-        if (!probe.refused.isEmpty()) {
+        ServerAnswers answers = new ServerAnswers();
+        WordAnswer summary = new WordProbe(address, sockets, Purpose.CHECK, answers).word("srvr");
+        if (!answers.refused.isEmpty()) {
             throw new IOException("add srvr to 4lw.commands.whitelist");
         }
-        if (!probe.serves || probe.mode().equals("read-only")) {
+        if (!answers.serves || summary.mode().equals("read-only")) {
             throw new IOException("the server has no quorum");
         }
-        return probe.summary
-                .zxid()
+        return summary.zxid()
                 .orElseThrow(
                         () -> new IOException("it sent no zxid; if the port needs TLS, try --tls"));
-    }
-
-    private WordAnswer word(String word) throws IOException {
-        WordAnswer answer = new WordAnswer(text(word));
-        if (answer.isRefused()) {
-            refused.add(word);
-        } else if (answer.isNotServing()) {
-            serves = false;
-        }
-        return answer;
-    }
-
-    private void member(String text) {
-        try {
-            Membership found = Membership.parse(text);
-            membership = found.members().isEmpty() ? Optional.empty() : Optional.of(found);
-        } catch (InvalidMembershipException e) {
-            // Another version may use a syntax that we do not know.
-        }
     }
 
     /** Asks for what the words have not told. Returns this probe. */
     ServerProbe askInSession(SessionPool sessions, Purpose purpose) {
         hadSession = true;
-        if (hidesFacts() && askFactsIn(sessions) && (purpose != Purpose.CHECK || !hasFacts())) {
-            return this;
-        }
-        try {
-            sessions.at(List.of(target.address()))
-                    .run(Call.LOOK_MILLIS, client -> read(client, purpose));
-        } catch (AdminException e) {
-            // The server may require a login, or lack the znode. The values stay empty.
-            noteLogin(e, sessions);
-        }
+        session.ask(sessions, purpose);
         return this;
     }
 
-    /**
-     * Returns false if the server has answered without its facts, so that other requests may work.
-     */
     boolean askFactsIn(SessionPool sessions) {
-        try {
-            take(
-                    sessions.call(sessions.at(List.of(target.address())), Operations.FACTS.call()),
-                    System.currentTimeMillis());
-            return true;
-        } catch (AdminException e) {
-            noteLogin(e, sessions);
-            return e.kind() != AdminException.Kind.NOT_ALLOWED;
-        }
+        return session.askFactsIn(sessions);
     }
 
-    private void noteLogin(AdminException failure, SessionPool sessions) {
-        loginError = failure.kind() == AdminException.Kind.NO_LOGIN ? failure.getMessage() : "";
-        if (!loginError.isEmpty() && hidesFacts() && sessions.hasLogin()) {
-            obstacle = Obstacle.LOGIN_REFUSED;
-        }
+    void take(ServerFacts told, long wallMillis) {
+        answers.take(told, wallMillis);
+    }
+
+    void noteLate() {
+        answers.noteLate();
+    }
+
+    boolean hidesFacts() {
+        return answers.hidesFacts();
+    }
+
+    /** Also true for a server without a quorum, whose {@code srvr} names no product. */
+    public boolean runsZabra() {
+        return isZabra() || hasFacts() || answers.refusesFacts;
+    }
+
+    public boolean isStandalone() {
+        return answers.isStandalone();
+    }
+
+    /** Whether the server has said that it is Zabra. */
+    public boolean isZabra() {
+        return answers.isZabra();
+    }
+
+    public boolean hasFacts() {
+        return answers.facts.isPresent();
     }
 
     boolean hadSession() {
         return hadSession;
     }
 
-    private ServerProbe read(ZabraClient client, Purpose purpose)
-            throws IOException, InterruptedException {
-        awaitLogin(client);
-        long nowMillis = System.currentTimeMillis();
-        toldId = OptionalLong.of(Members.creator(client.sessionId()));
-        if (hidesFacts()
-                && client.whoAmI().await().stream().allMatch(id -> id.scheme().equals("ip"))) {
-            // The server hides its members from this address, and would count a refusal.
-            return this;
-        }
-        if (membership.isEmpty() && !(isZabra() && isStandalone())) {
-            membership = Members.read(client.get(Members.CONFIG).await());
-        }
-        if (purpose == Purpose.CHECK) {
-            Matcher own =
-                    Pattern.compile(
-                                    "sid=0x"
-                                            + Long.toHexString(client.sessionId())
-                                            + ",.*?est=(\\d+)")
-                            .matcher(word("cons").text());
-            if (own.find()) {
-                clockAheadMillis = OptionalLong.of(Long.parseLong(own.group(1)) - nowMillis);
-            }
-            hasLimits = !isZabra() && exists(client, LimitText.PATH);
-            hasRules = !isZabra() && exists(client, StoredAccess.PATH);
-        }
-        return this;
-    }
-
-    private void awaitLogin(ZabraClient client) throws InterruptedException {
-        try {
-            // Access rules neither refuse nor record a whoAmI. Older ZooKeepers lack that request.
-            (isZabra() ? client.whoAmI() : client.exists("/")).await();
-        } catch (ClientException e) {
-            // A session that access rules refuse still tells which server this is.
-            if (e.code() != ErrorCode.NOAUTH) {
-                throw e;
-            }
-        }
-    }
-
     /** Why the server has refused the session's login; empty if it has not. */
     public String loginError() {
-        return loginError;
-    }
-
-    private static boolean exists(ZabraClient client, String path) throws InterruptedException {
-        try {
-            return client.exists(path).await().isPresent();
-        } catch (ClientException e) {
-            // Only a znode that exists has an ACL.
-            return e.code() == ErrorCode.NOAUTH;
-        }
+        return answers.loginError;
     }
 
     /** Whether a session with ZooKeeper has found the znode of the access rules. */
     public boolean hasRules() {
-        return hasRules;
+        return answers.hasRules;
     }
 
     /** Whether a session with ZooKeeper has found the znode of the limits. */
     public boolean hasLimits() {
-        return hasLimits;
+        return answers.hasLimits;
     }
 
     /** Asks again for the last transaction that it has applied; empty if it does not say. */
     public OptionalLong zxid() {
         try {
-            OptionalLong now = word("srvr").zxid();
-            zxid = now.orElse(zxid);
+            OptionalLong now = words.word("srvr").zxid();
+            answers.zxid = now.orElse(answers.zxid);
             return now;
         } catch (IOException e) {
             return OptionalLong.empty();
@@ -388,7 +162,7 @@ public final class ServerProbe {
     /** A follower may be some transactions behind, but must soon reach where the leader was. */
     void awaitZxid(long ofLeader) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CATCH_UP_SECONDS);
-        while (EnsembleStatus.behind(zxid().orElse(zxid), ofLeader) > 0) {
+        while (EnsembleStatus.behind(zxid().orElse(answers.zxid), ofLeader) > 0) {
             if (System.nanoTime() - deadline >= 0) {
                 lag =
                         Optional.of(
@@ -397,7 +171,7 @@ public final class ServerProbe {
                                                 .formatted(
                                                         CATCH_UP_SECONDS,
                                                         Zxid.toString(ofLeader),
-                                                        Zxid.toString(zxid))));
+                                                        Zxid.toString(answers.zxid))));
                 return;
             }
             LockSupport.parkNanos(PAUSE_NANOS);
@@ -406,22 +180,22 @@ public final class ServerProbe {
 
     /** Why the connection failed; empty if the server answered. */
     public String connectError() {
-        return connectError;
+        return answers.connectError;
     }
 
     /** Whether its machine answered that nothing listens at the port. */
     public boolean isPortClosed() {
-        return obstacle == Obstacle.PORT_CLOSED;
+        return answers.obstacle == Obstacle.PORT_CLOSED;
     }
 
     /** Whether it answers and serves clients. */
     public boolean serves() {
-        return connectError.isEmpty() && serves;
+        return answers.connectError.isEmpty() && answers.serves;
     }
 
     /** {@code leader}, {@code follower}, {@code observer}, {@code standalone}; empty: unknown. */
     public String mode() {
-        return summary.mode();
+        return answers.summary.mode();
     }
 
     /** What it has said, under the id that {@link #id} gives. */
@@ -429,21 +203,25 @@ public final class ServerProbe {
         long sid = id().orElse(-1);
         String address = ClientAddresses.text(target.address());
         // Behind a load balancer, srvr may have come from another server than the facts.
-        String role = serves ? facts.map(told -> told.state().role()).orElse(mode()) : "";
-        Mode mode = connectError.isEmpty() ? Mode.of(role) : Mode.SILENT;
+        String role =
+                answers.serves ? answers.facts.map(told -> told.state().role()).orElse(mode()) : "";
+        Mode mode = answers.connectError.isEmpty() ? Mode.of(role) : Mode.SILENT;
         String version =
-                MemberStatus.version(facts.map(ServerFacts::build).orElse(summary.build()));
+                MemberStatus.version(
+                        answers.facts.map(ServerFacts::build).orElse(answers.summary.build()));
         return new MemberStatus(
                 sid,
                 address,
                 mode,
                 role,
-                serves() ? zxid : -1,
+                serves() ? answers.zxid : -1,
                 Counters.UNKNOWN,
                 version,
-                connectError,
-                obstacle,
-                facts.or(() -> fromWords(sid)).map(told -> lag.map(told::with).orElse(told)));
+                answers.connectError,
+                answers.obstacle,
+                answers.facts
+                        .or(() -> fromWords(sid))
+                        .map(told -> lag.map(told::with).orElse(told)));
     }
 
     /** The few facts that ZooKeeper's words tell. */
@@ -453,7 +231,7 @@ public final class ServerProbe {
         }
         List<Setting> settings =
                 SHARED_KEYS.stream()
-                        .map(key -> new Setting(key, configured.value(key)))
+                        .map(key -> new Setting(key, answers.configured.value(key)))
                         .filter(setting -> !setting.value().isEmpty())
                         .toList();
         List<OwnFinding> found =
@@ -464,7 +242,7 @@ public final class ServerProbe {
         return Optional.of(
                 new ServerFacts(
                         sid,
-                        summary.build(),
+                        answers.summary.build(),
                         "",
                         new ServerFacts.State(
                                 mode(),
@@ -477,7 +255,7 @@ public final class ServerProbe {
                                 0,
                                 Optional.empty(),
                                 Optional.empty()),
-                        membership.map(Membership::text).orElse(""),
+                        answers.membership.map(Membership::text).orElse(""),
                         settings,
                         ServerFacts.Evidence.NONE,
                         found,
@@ -487,7 +265,7 @@ public final class ServerProbe {
 
     /** {@code 3.9.5}; empty where it does not say. */
     public String version() {
-        return summary.build().replaceFirst("[-, ].*", "");
+        return answers.summary.build().replaceFirst("[-, ].*", "");
     }
 
     /** Which product it is, and its version. */
@@ -497,14 +275,14 @@ public final class ServerProbe {
 
     /** Its {@code myid}; empty if it is standalone or does not report it. */
     public OptionalLong sid() {
-        if (facts.filter(known -> !known.members().isEmpty()).isPresent()) {
-            return OptionalLong.of(facts.get().sid());
+        if (answers.facts.filter(known -> !known.members().isEmpty()).isPresent()) {
+            return OptionalLong.of(answers.facts.get().sid());
         }
-        String text = configured.value("serverId");
+        String text = answers.configured.value("serverId");
         if (text.matches("\\d{1,18}")) {
             return OptionalLong.of(Long.parseLong(text));
         }
-        return isStandalone() ? OptionalLong.empty() : toldId;
+        return isStandalone() ? OptionalLong.empty() : answers.toldId;
     }
 
     public ServerAddress target() {
@@ -524,21 +302,21 @@ public final class ServerProbe {
 
     /** The members that it knows; empty if it is standalone or does not report them. */
     public Optional<Membership> membership() {
-        return membership;
+        return answers.membership;
     }
 
     /** How far its clock is ahead of ours; empty if neither its facts nor {@code cons} tell. */
     public OptionalLong clockAheadMillis() {
-        return clockAheadMillis;
+        return answers.clockAheadMillis;
     }
 
     /** A number of {@code mntr}, by its key without {@code zk_}; empty where it does not say. */
     public OptionalLong number(String key) {
-        return monitor.number("zk_" + key);
+        return answers.monitor.number("zk_" + key);
     }
 
     /** The four-letter words that its configuration does not allow. */
     public Set<String> refused() {
-        return refused;
+        return answers.refused;
     }
 }
