@@ -8,11 +8,10 @@ import contextlib
 import copy
 import json
 
+from .commit import CHANGED
 from .machine import say
 from .page import number
 from .steady import Trial
-
-CHANGED = "+"  # Behind a commit: the sources were not those of that commit.
 
 
 class Sheet:
