@@ -143,13 +143,19 @@ class Ensemble:
         return [pid for server in self.servers for pid in server.pids]
 
     def leader(self):
+        return self.in_mode("leader")
+
+    def follower(self):
+        return self.in_mode("follower")
+
+    def in_mode(self, mode):
         deadline = time.monotonic() + 120
         while time.monotonic() < deadline:
             for server in self.servers:
-                if server.pids and server.mode() == "leader":
+                if server.pids and server.mode() == mode:
                     return server
             time.sleep(0.1)
-        die(f"no server of {self.name} leads")
+        die(f"no server of {self.name} is a {mode}")
 
     def __enter__(self):
         with contextlib.ExitStack() as on_failure:

@@ -63,6 +63,12 @@ class Page(unittest.TestCase):
             page.rates_table(lines).splitlines()[2:],
         )
 
+    def test_a_write_at_a_follower_stands_below_the_write_at_the_leader(self) -> None:
+        lines = {"W22 follower": line("less", {"zabra": 6}), "W22 one": line("less", {"zabra": 5})}
+        leader, follower = page.rates_table(lines).splitlines()[2:]
+        self.assertIn("one write at the leader | ms | 5 ", leader)
+        self.assertIn("one write at a follower | ms | 6 ", follower)
+
     def test_the_bar_of_a_worse_row_points_left(self) -> None:
         lines = {
             "W21 heap": line("less", {"zabra": 1, "reference": 2}),

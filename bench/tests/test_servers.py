@@ -7,6 +7,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from types import SimpleNamespace
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
@@ -26,3 +27,9 @@ class EnsembleTest(unittest.TestCase):
             with self.assertRaises(SystemExit), ensemble:
                 self.fail("the ensemble has started")
             self.assertEqual(ensemble.pids, [])
+
+    def test_the_leader_and_a_follower_are_found_by_their_modes(self) -> None:
+        servers = [SimpleNamespace(pids=[1], mode=lambda mode=mode: mode) for mode in ("", "leader", "follower")]
+        ensemble = Ensemble("zabra", servers)
+        self.assertIs(servers[1], ensemble.leader())
+        self.assertIs(servers[2], ensemble.follower())

@@ -65,9 +65,11 @@ def cloud(b: "Bench") -> None:
         return
     announce(b, "W22 setData", "as in a cloud: setData 64×16, 100 B")
     b.sheet.line("W22 one", "as in a cloud: one write at a time: p50", "µs", "less")
+    b.sheet.line("W22 follower", "as in a cloud: one write at a time, at a follower: p50", "µs", "less")
     with delays(b) as made, b.ensembles(*THREE, cloud=made) as ensembles:
         for ensemble in ensembles:
             warm(b, ensemble)
-        for ensemble in b.steady_rounds(ensembles, "W22 setData", "W22 one"):
+        for ensemble in b.steady_rounds(ensembles, "W22 setData", "W22 one", "W22 follower"):
             rate(b, ensemble, "W22 setData", "write")
             b.sheet.add("W22 one", ensemble.name, *p50(b, ensemble.leader(), "write"))
+            b.sheet.add("W22 follower", ensemble.name, *p50(b, ensemble.follower(), "write"))
