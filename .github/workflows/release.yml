@@ -149,4 +149,4 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag \
-            --notes "Before you upgrade, read $ZABRA_RELEASE_URL/blob/$GITHUB_REF_NAME/docs/upgrading.md" ./*
+            --notes "Before you upgrade, read $ZABRA_RELEASE_URL/blob/$GITHUB_REF_NAME/CHANGELOG.md" ./*

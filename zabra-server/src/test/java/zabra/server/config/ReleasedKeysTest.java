@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class ReleasedKeysTest {
-    /** They lower a protection, and ZooKeeper ignores them. upgrading.md names them. */
+    /** They lower a protection, and ZooKeeper ignores them. CHANGELOG.md names them. */
     private static final Set<String> WITHDRAWN = Set.of("zookeeper.skipACL", "zookeeper.forceSync");
 
     private static final String BASE = "dataDir=DIR clientPort=2181 initLimit=10 syncLimit=5 ";
