@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Decision records have the same three sections, and only three pages name test classes. */
+/** Decision records have the same three sections, and only a few pages name test classes. */
 final class DocumentStyleTest {
     private static final Pattern DECISION = Pattern.compile("docs/decisions/\\d.*");
     private static final List<String> SECTIONS =
@@ -20,7 +20,12 @@ final class DocumentStyleTest {
 
     private static final Pattern TEST_CLASS = Pattern.compile("\\b[A-Z]\\w*Test\\b");
     private static final Set<String> PAGES_ABOUT_TESTS =
-            Set.of("CONTRIBUTING.md", "docs/internals/scenarios.md", "docs/internals/zab.md");
+            Set.of(
+                    "CONTRIBUTING.md",
+                    "docs/internals/releasing.md",
+                    "docs/internals/testing.md",
+                    "docs/internals/scenarios.md",
+                    "docs/internals/zab.md");
 
     @Test
     void decisionsHaveContextDecisionAndConsequences() throws IOException {

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 final class DocumentsTest {
     private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-    private static final Pattern COMMAND = Pattern.compile("(?m)(?<![\\w/.-])((?:bin|dev)/[\\w.-]+)");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?m)(?<![\\w/.-])((?:bin|dev)/[\\w.-]+)");
     private static final Pattern SOURCE_FILE =
             Pattern.compile("`((?:zabra-[a-z]+|tests|bin|dev|docs|\\.ci)/[\\w./-]+)`");
 
