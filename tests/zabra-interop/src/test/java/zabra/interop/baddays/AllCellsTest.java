@@ -48,7 +48,7 @@ final class AllCellsTest {
                         cells.stream()
                                 .map(cell -> results.of(cell).orElseThrow())
                                 .filter(row -> !row.passes(Explanation.ALL))
-                                .map(Table::line))
+                                .map(Table::lines))
                 .isEmpty();
     }
 

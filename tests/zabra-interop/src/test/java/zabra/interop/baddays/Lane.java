@@ -47,11 +47,16 @@ final class Lane implements AutoCloseable {
                 outcomes.getFirst().get());
     }
 
+    /** Ends both ensembles, so that the next run starts fresh servers. */
+    void discardServers() {
+        zookeeper.discard();
+        zabra.discard();
+    }
+
     @Override
     public void close() {
         threads.close();
-        zookeeper.discard();
-        zabra.discard();
+        discardServers();
     }
 
     /** The ensemble of one product. */

@@ -32,7 +32,7 @@ record Row(String cell, String build, String date, List<Attempt> attempts) {
         }
         List<String> losses = last().losses();
         if (losses.isEmpty()) {
-            return attempts.size() == 1 ? "no worse" : "no worse in run " + attempts.size();
+            return "no worse";
         }
         if (!passes(explanations)) {
             return "**worse**: " + String.join(", ", losses);

@@ -68,10 +68,18 @@ final class RowTest {
                         recurring(new Course(0, true, 21_000)),
                         recurring(new Course(2, false, 60_000)));
 
-        assertThat(Table.line(new Row("recurring/hiccups", "build", "date", List.of(attempt))))
-                .isEqualTo(
+        assertThat(Table.lines(new Row("recurring/hiccups", "build", "date", List.of(attempt))))
+                .containsExactly(
                         "| hiccups | 0.2 / 0.2 | 0.2 / 0.2 | 2 | 0 | a lock of 20 s | over 60.0"
                                 + " | 21.0 | **worse**: endless wait |");
+    }
+
+    @Test
+    void theTableShowsALostRunBesideItsRepeat() {
+        assertThat(Table.lines(row(SLOWER, EQUAL)))
+                .satisfiesExactly(
+                        first -> assertThat(first).endsWith("| run 1: **worse**: harmed reads |"),
+                        second -> assertThat(second).endsWith("| run 2: no worse |"));
     }
 
     @Test

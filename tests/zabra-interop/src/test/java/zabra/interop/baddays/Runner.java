@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs the cells that the results do not decide yet, and repeats those in which ZooKeeper does
- * better.
+ * better on fresh servers.
  */
 final class Runner {
     /** A run that could not take place does not count, so a cell may need a third. */
@@ -88,6 +88,10 @@ final class Runner {
                         .filter(Outcome::ran);
         Row row;
         do {
+            if (!attempts.isEmpty()) {
+                // A repeat starts fresh servers, because warm servers can hide the first loss.
+                lane.discardServers();
+            }
             attempts.add(lane.run(cell, attempts.isEmpty() ? known : Optional.empty()));
             row =
                     new Row(
@@ -97,7 +101,9 @@ final class Runner {
                             List.copyOf(attempts));
             results.put(row);
             System.out.println(
-                    Table.line(row) + row.last().zabra().error() + row.last().zookeeper().error());
+                    Table.lines(row).getLast()
+                            + row.last().zabra().error()
+                            + row.last().zookeeper().error());
         } while (!row.decided(Explanation.ALL) && attempts.size() < MOST_RUNS);
     }
 }

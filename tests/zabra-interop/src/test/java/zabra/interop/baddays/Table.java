@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the results as the tables of {@code docs/internals/bad-days.md}. */
@@ -57,27 +58,38 @@ final class Table {
                         distinct(rows.stream().map(Row::build)),
                         Runtime.getRuntime().availableProcessors(),
                         head,
-                        rows.stream().map(Table::line).collect(Collectors.joining("\n")));
+                        rows.stream()
+                                .flatMap(row -> lines(row).stream())
+                                .collect(Collectors.joining("\n")));
     }
 
     private static String distinct(Stream<String> words) {
         return words.distinct().sorted().collect(Collectors.joining(" and "));
     }
 
-    static String line(Row row) {
-        List<String> columns =
-                RecurringFault.withTitle(row.cell())
-                        .map(fault -> columns(fault, row.last()))
-                        .orElseGet(() -> columns(row));
-        return "| " + String.join(" | ", columns) + " | " + row.verdict(Explanation.ALL) + " |";
+    /** One line for each run of the cell, in the order of the runs. */
+    static List<String> lines(Row row) {
+        return IntStream.range(0, row.attempts().size()).mapToObj(run -> line(row, run)).toList();
     }
 
-    private static List<String> columns(Row row) {
+    private static String line(Row row, int run) {
+        Attempt attempt = row.attempts().get(run);
+        List<String> columns =
+                RecurringFault.withTitle(row.cell())
+                        .map(fault -> columns(fault, attempt))
+                        .orElseGet(() -> columns(row, attempt));
+        String number = row.attempts().size() == 1 ? "" : "run " + (run + 1) + ": ";
+        Row alone = new Row(row.cell(), row.build(), row.date(), List.of(attempt));
+        return "| %s | %s%s |"
+                .formatted(String.join(" | ", columns), number, alone.verdict(Explanation.ALL));
+    }
+
+    private static List<String> columns(Row row, Attempt attempt) {
         List<String> columns =
                 new ArrayList<>(List.of(row.cell().replace(",", ", ").split("/", -1)));
         for (boolean harmed : List.of(true, false)) {
-            columns.add(figures(row.last().zabra(), harmed));
-            columns.add(figures(row.last().zookeeper(), harmed));
+            columns.add(figures(attempt.zabra(), harmed));
+            columns.add(figures(attempt.zookeeper(), harmed));
         }
         return columns;
     }
