@@ -103,6 +103,31 @@ final class RollingChangesTest {
     }
 
     @Test
+    void aThresholdOfZeroIsTheStrictest() throws Exception {
+        start("largeRequestMaxBytes=10000", List.of(Kind.DIGEST));
+        site.files.set("1:largeRequestThreshold=0");
+        assertRefused("unknown", "nothing proves the change of largeRequestThreshold");
+    }
+
+    @Test
+    void certificateFilesThatHaveJustChangedGetNoYes() throws Exception {
+        start(RestartSite.SECURED, ALL);
+        for (String name : List.of("tls.key", "tls.crt")) {
+            Files.write(
+                    home.resolve("certs/server-1/" + name),
+                    Files.readAllBytes(home.resolve("others/server-1/" + name)));
+        }
+        // An answer that names this key has seen the certificate files, too.
+        site.files.set("1:snapCount=50000");
+        String[] status = new String[1];
+        ReloadSite.eventually(() -> {
+            status[0] = site.files.servers.runLocally("status").out();
+            return status[0].contains("snapCount") || status[0].contains("restart-fails");
+        });
+        assertThat(status[0]).contains("restart-fails");
+    }
+
+    @Test
     void aFourthServerLineGetsOneAnswer() throws Exception {
         start("", List.of(Kind.DIGEST));
         site.files.set(

@@ -179,6 +179,28 @@ public final class Certificates implements AutoCloseable {
         }
     }
 
+    /**
+     * Gives new files their {@link Trial} now. Otherwise {@link #check} would pass them until the
+     * timer looks at them. It may wait for the other servers.
+     */
+    public void tryNewFiles() {
+        Guard own = guard;
+        if (own != null && hasUntriedFiles(own.port)) {
+            look();
+        }
+    }
+
+    private boolean hasUntriedFiles(Followed port) {
+        try {
+            TlsFiles now = TlsFiles.read(port.options);
+            Failed last = failed;
+            return !now.isSameAs(port.seen) && (last == null || !now.isSameAs(last.files));
+        } catch (TlsException e) {
+            // The check reports unreadable files, if the next start still needs them.
+            return false;
+        }
+    }
+
     /** Takes up new files, where there are any. */
     synchronized void look() {
         // Ports often share their files: each fact is told once.

@@ -13,19 +13,28 @@ enum Direction {
     LESS,
 
     /** To a higher limit, or to none. A number below 1 means no limit. */
-    LOOSER;
+    LOOSER,
+
+    /** To a higher threshold, or to none. Only a negative number means none: 0 is the lowest. */
+    HIGHER_THRESHOLD;
 
     boolean includes(Object before, Object after) {
         return switch (this) {
             case ANY -> true;
             case MORE -> grows(before, after);
             case LESS -> grows(after, before);
-            case LOOSER -> isNoLimit(after) || (!isNoLimit(before) && grows(before, after));
+            case LOOSER -> loosens(before, after, 1);
+            case HIGHER_THRESHOLD -> loosens(before, after, 0);
         };
     }
 
-    private static boolean isNoLimit(Object value) {
-        return value instanceof Number limit && limit.longValue() < 1;
+    /** A number below {@code lowest} switches the limit off. */
+    private static boolean loosens(Object before, Object after, long lowest) {
+        return isBelow(after, lowest) || (!isBelow(before, lowest) && grows(before, after));
+    }
+
+    private static boolean isBelow(Object value, long lowest) {
+        return value instanceof Number limit && limit.longValue() < lowest;
     }
 
     /** A null stands for a default that follows from other facts, and cannot be compared. */

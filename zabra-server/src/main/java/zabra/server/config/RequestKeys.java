@@ -64,7 +64,7 @@ final class RequestKeys {
             KEYS.prefixed("largeRequestThreshold", atLeast(-1, "(bytes)"), -1)
                     .live()
                     .provedBy(START)
-                    .onlyTo(Direction.LOOSER)
+                    .onlyTo(Direction.HIGHER_THRESHOLD)
                     .means("a longer request counts as large, in bytes; -1: none does");
     static final Applied<Integer> LARGE_REQUEST_BYTES =
             KEYS.prefixed("largeRequestMaxBytes", atLeast(1, "(bytes)"), 104_857_600)

@@ -23,8 +23,8 @@ import zabra.server.telemetry.status.QuorumStatus;
 
 /**
  * Tries new certificate files on new connections to the other members. The open connections would
- * hide a mistake until the next election. Only the thread that reads the files may call {@link
- * #obstacle} and {@link #filesTaken}.
+ * hide a mistake until the next election. {@link Certificates} calls {@link #obstacle} and {@link
+ * #filesTaken} under its lock, and nobody else may call them.
  */
 public final class CertificateTrial implements Certificates.Trial {
     private static final String REFUSED = "the other servers would refuse the new certificate. ";

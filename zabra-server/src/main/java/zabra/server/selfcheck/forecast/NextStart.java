@@ -202,6 +202,7 @@ public final class NextStart {
                     Findings.restartUnknown(
                             "its configuration has come through a pipe", "Start it with a file."));
         }
+        certificates.tryNewFiles();
         next =
                 trial(next)
                         .replace(Step.LOGINS, this::checkLogins)
