@@ -62,6 +62,7 @@ public final class TlsContext {
 
     private static final char[] NO_PASSWORD = {};
     private static final String AUTHORITY_KEY_ID = "2.5.29.35";
+    private static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
 
     private final TlsOptions options;
     private final List<String> cipherSuites;
@@ -426,12 +427,10 @@ public final class TlsContext {
 
     /** Why a client that can connect with the earlier files may fail with these; empty if none. */
     public Optional<String> stricterThan(TlsContext earlier) {
-        X509Certificate own = incoming.certificates.getFirst();
-        X509Certificate old = earlier.incoming.certificates.getFirst();
-        if (!own.equals(old) && !isRenewalOf(earlier)) {
+        if (!incoming.certificates.equals(earlier.incoming.certificates) && !isRenewalOf(earlier)) {
             return Optional.of(
-                    "its clients may not trust its certificate, which has another authority, fewer"
-                            + " names, or is not valid");
+                    "its clients may not accept its certificate, which has another authority or"
+                        + " kind of key, a shorter chain, fewer names or uses, or is not valid");
         }
         if (options.clientAuth() != ClientAuth.NONE
                 && !authorities.containsAll(earlier.authorities)) {
@@ -471,11 +470,18 @@ public final class TlsContext {
         X509Certificate own = incoming.certificates.getFirst();
         X509Certificate old = earlier.incoming.certificates.getFirst();
         try {
-            own.checkValidity();
+            for (X509Certificate each : incoming.certificates) {
+                each.checkValidity();
+            }
+            List<String> uses = own.getExtendedKeyUsage();
+            if (uses != null && !uses.contains(SERVER_USE)) {
+                return false;
+            }
         } catch (CertificateException e) {
             return false;
         }
-        return own.getIssuerX500Principal().equals(old.getIssuerX500Principal())
+        return own.getPublicKey().getAlgorithm().equals(old.getPublicKey().getAlgorithm())
+                && own.getIssuerX500Principal().equals(old.getIssuerX500Principal())
                 && !own.getIssuerX500Principal().equals(own.getSubjectX500Principal())
                 && Arrays.equals(
                         own.getExtensionValue(AUTHORITY_KEY_ID),

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,44 @@ final class CertificatesTest {
                     .containsExactly(between.getCertificate(), root.getCertificate());
             assertThat(certificates.daysLeft()).isEqualTo(30);
         }
+    }
+
+    @Test
+    void aRenewalMustSuitEachClientOfTheEarlierCertificate() throws Exception {
+        TestStores stores = new TestStores(directory);
+        X509Bundle between =
+                current("CN=between")
+                        .setIsCertificateAuthority(true)
+                        .buildIssuedBy(
+                                current("CN=root")
+                                        .setIsCertificateAuthority(true)
+                                        .buildSelfSigned());
+        X509Bundle old = current("CN=server").buildIssuedBy(between);
+        String above = between.getCertificatePEM();
+        TlsContext earlier = context(stores, old, above);
+
+        X509Bundle renewed = current("CN=server").buildIssuedBy(between);
+        X509Bundle forClients =
+                current("CN=server").addExtendedKeyUsageClientAuth().buildIssuedBy(between);
+        X509Bundle otherKind = current("CN=server").rsa2048().buildIssuedBy(between);
+        assertThat(
+                        Stream.of(
+                                        context(stores, renewed, above),
+                                        context(stores, old, ""),
+                                        context(stores, forClients, above),
+                                        context(stores, otherKind, above))
+                                .map(next -> next.stricterThan(earlier).isEmpty()))
+                .containsExactly(true, false, false, false);
+    }
+
+    private static CertificateBuilder current(String name) {
+        return new CertificateBuilder().ecp256().subject(name);
+    }
+
+    private static TlsContext context(TestStores stores, X509Bundle own, String above)
+            throws Exception {
+        String text = own.getPrivateKeyPEM() + own.getCertificatePEM() + above;
+        return TlsContext.read(TestStores.options(stores.write("own.pem", text), ""));
     }
 
     private static CertificateBuilder authority(TestStores stores, String name, int days) {
