@@ -22,10 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import zabra.admin.reports.NextFlags;
 import zabra.client.ZabraClient;
 import zabra.fixtures.OwnPorts;
+import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
+import zabra.server.config.ServerConfig;
 import zabra.server.serving.start.ProcessFlags;
+import zabra.storage.FileSystemDisk;
 import zabra.tools.connect.LocalTarget;
 import zabra.tools.data.DataLocation;
 
@@ -52,8 +55,11 @@ final class NextRestartTest {
     }
 
     private ZabraServer start() throws Exception {
-        return ZabraServer.start(
-                ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).withFile());
+        return ZabraServer.start(read());
+    }
+
+    private ServerConfig read() throws ConfigException {
+        return ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).withFile();
     }
 
     private String statusAfter(String line, String expected) throws Exception {
@@ -126,6 +132,47 @@ final class NextRestartTest {
 
             Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Xmx3g\n");
             awaitStatus("java.env has changed since the start");
+        }
+    }
+
+    @Test
+    void aNewPasswordInAFlagHasNoProof() throws Exception {
+        Path jaas =
+                Files.writeString(
+                        home.resolve("jaas.conf"),
+                        "Server { DigestLoginModule required user_alice=\"${user.name}\"; };");
+        Files.write(
+                file,
+                List.of("java.security.auth.login.config=" + jaas),
+                StandardOpenOption.APPEND);
+        try (var _ = start()) {
+            Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Xmx2g\n");
+            tell(List.of("user.name=" + System.getProperty("user.name")), List.of());
+            assertThat(awaitStatus("java.env.")).doesNotContain("restart-unknown");
+
+            tell(List.of("user.name=hunter2"), List.of());
+            assertThat(awaitStatus("nothing proves the change of -Duser.name."))
+                    .doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void aPasswordThatChangesDuringTheStartHasNoProof() throws Exception {
+        Path jaas = home.resolve("jaas.conf");
+        Files.write(
+                file,
+                List.of("java.security.auth.login.config=" + jaas),
+                StandardOpenOption.APPEND);
+        Files.writeString(jaas, "Server { DigestLoginModule required user_alice=a; };");
+        // The server opens its disks for the last time after it has read its logins.
+        ServerEnvironment editing =
+                ServerEnvironment.system()
+                        .withDisks((directory, create) -> {
+                            Files.writeString(jaas, Files.readString(jaas).replace("=a", "=aa"));
+                            return new FileSystemDisk(directory, create);
+                        });
+        try (var _ = ZabraServer.start(read(), editing)) {
+            assertThat(awaitStatus("restart-differs")).contains("have another password");
         }
     }
 

@@ -91,7 +91,8 @@ public record Finding(
             // The clients that a restart disconnects could not return past an expired certificate.
             return StopRule.DOUBTS;
         }
-        return FindingKind.of(id).map(FindingKind::stop)
+        return FindingKind.of(id)
+                .map(FindingKind::stop)
                 .orElse(severity == Severity.BLOCKER ? StopRule.UNKNOWN : StopRule.NONE);
     }
 

@@ -294,7 +294,8 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a certificate ends soon. An expired certificate is critical, and its server gets no yes",
+            "a certificate ends soon. An expired certificate is critical, and its server gets no"
+                    + " yes",
             "Renew it. The server loads the new files without a restart."),
     CAPACITY_CLIENT_CERTIFICATE(
             "capacity-client-certificate",

@@ -48,18 +48,22 @@ public final class StartFiles {
     /** The checksums of the JAAS files and of their users, and perhaps of their keytabs. */
     public static Map<Path, String> logins(ServerConfig config, boolean withKeytabs) {
         Map<Path, String> sums = new LinkedHashMap<>();
-        Stream.of(
-                        config.auth().sasl().map(SaslOptions::jaasFile),
-                        config.ensemble()
-                                .flatMap(own -> own.ports().sasl())
-                                .map(QuorumSaslOptions::jaasFile))
-                .flatMap(Optional::stream)
-                .distinct()
+        jaasFiles(config)
                 .forEach(file -> {
                     sums.put(file, checksum(file, FileMeaning::ofJaas));
                     sums.putAll(checksums(namedIn(file, withKeytabs)));
                 });
         return sums;
+    }
+
+    private static Stream<Path> jaasFiles(ServerConfig config) {
+        return Stream.of(
+                        config.auth().sasl().map(SaslOptions::jaasFile),
+                        config.ensemble()
+                                .flatMap(own -> own.ports().sasl())
+                                .map(QuorumSaslOptions::jaasFile))
+                .flatMap(Optional::stream)
+                .distinct();
     }
 
     /** The checksums of the files that a reload applies. */
@@ -70,14 +74,27 @@ public final class StartFiles {
     }
 
     private static Stream<Path> namedIn(Path jaas, boolean withKeytabs) {
+        return NAMED_IN_JAAS
+                .matcher(textOf(jaas))
+                .results()
+                .filter(found -> withKeytabs || !found.group(1).equals("keyTab"))
+                .map(found -> Path.of(expand(found.group(3))));
+    }
+
+    /** The names of the system properties that the JAAS files use, such as for a password. */
+    public static List<String> loginProperties(ServerConfig config) {
+        return jaasFiles(config)
+                .flatMap(file -> PROPERTY.matcher(textOf(file)).results())
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    /** An unreadable file counts as empty, because the reader of the logins reports that file. */
+    private static String textOf(Path jaas) {
         try {
-            return NAMED_IN_JAAS
-                    .matcher(new String(read(jaas), StandardCharsets.UTF_8))
-                    .results()
-                    .filter(found -> withKeytabs || !found.group(1).equals("keyTab"))
-                    .map(found -> Path.of(expand(found.group(3))));
+            return new String(read(jaas), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            return Stream.of();
+            return "";
         }
     }
 

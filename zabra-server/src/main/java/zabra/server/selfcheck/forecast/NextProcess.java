@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import zabra.admin.reports.NextFlags;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigSource;
 import zabra.server.config.LoadedConfig;
+import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
 import zabra.server.serving.start.ProcessFlags;
 
@@ -109,6 +111,21 @@ final class NextProcess {
                     // A value may be a password.
                     .map(flag -> flag.split("=", 2)[0])
                     .distinct()
+                    .toList();
+        }
+
+        /**
+         * The names of the changed flags that a JAAS file uses. The JDK fills in the values of this
+         * process, so this server cannot try the next values.
+         */
+        List<String> flagsOfLogins(ServerConfig next) {
+            return otherFlags().map(flags -> byName(flags.properties())).stream()
+                    .flatMap(values ->
+                            StartFiles.loginProperties(next).stream()
+                                    .filter(name ->
+                                            !Objects.equals(
+                                                    values.get(name), System.getProperty(name))))
+                    .map("-D"::concat)
                     .toList();
         }
 

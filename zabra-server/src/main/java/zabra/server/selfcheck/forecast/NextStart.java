@@ -108,7 +108,9 @@ public final class NextStart {
                         identity(running.dirs().snapshotFiles()),
                         identity(running.dirs().logFiles()));
         process = new NextProcess(source.flatMap(ConfigSource::file));
-        triedLogins = loginInputs(running);
+        List<Object> inputs = loginInputs(running);
+        // Somebody may have changed the logins while the start loaded the data.
+        triedLogins = StartFiles.logins(running, false).equals(logins()) ? inputs : List.of();
         nextLogins = present.inputs().logins();
     }
 
@@ -225,6 +227,7 @@ public final class NextStart {
                 live.add("the logins in " + file);
             }
         }
+        files.flagsOfLogins(next).forEach(flag -> changed.put(flag, Set.of(Proof.NONE)));
         // A refused configuration has named the changed flags already.
         checkProcess(files, changed)
                 .filter(one ->
