@@ -68,7 +68,7 @@ read_environment() {
     } | LC_ALL=C sed "/^$end\$/q"
 }
 
-# warn_of_complaints ERRORS: shows the errors, and warns of those that name a file and a line, as Bash does in each language.
+# warn_of_complaints ERRORS: shows the errors, and warns of Bash's own. Those name a file and a line in every language.
 warn_of_complaints() {
     local errors=${1%$'\n'"$end"} line
     [[ $errors == *[!$'\n']* ]] || return 0
@@ -102,7 +102,7 @@ server_environment() {
         [[ $(<"$file") != $'\xef\xbb\xbf'* ]] ||
             warn "$file begins with a byte-order mark, so its first line has no effect, also a required login. Save the file without the mark."
         warn_of_character "$file" "a carriage return" $'\r' "Save the file with the line ends of Unix."
-        # These are the three kinds in UTF-8, and the one in ISO 8859-1.
+        # The pattern matches the three no-break spaces of UTF-8, and the one of ISO 8859-1.
         warn_of_character "$file" "a no-break space" $'\xc2\xa0|\xe2\x80(\xaf|\x87)|(^|[ -~])\xa0' "Type a plain space there."
         directory=${file%/*}
     done
@@ -114,8 +114,8 @@ server_environment() {
     [[ $said != *$'\n'$begin$'\n'* ]] || exports=${said#*$'\n'"$begin"$'\n'}
 }
 
-# Warns of each agent, wherever its flag stands. An agent in quotes or in a file of flags also gets into the check's JVM. But
-# a failed agent may only print an error there, so that proves nothing.
+# Warns of each agent, wherever its flag stands. This includes an agent in quotes or in a file of flags, which the check's
+# own JVM loads: an agent can fail there without ending that JVM.
 warn_of_agents() {
     local flag
     for flag in "${theirs[@]}"; do

@@ -88,7 +88,8 @@ public record Finding(
             return StopRule.NONE;
         }
         if (severity == Severity.BLOCKER && is(FindingKind.CAPACITY_CERTIFICATE)) {
-            // The clients that a restart disconnects could not return past an expired certificate.
+            // A restart disconnects the clients, and they would then refuse the expired
+            // certificate.
             return StopRule.DOUBTS;
         }
         return FindingKind.of(id)

@@ -55,7 +55,7 @@ public record ServerFacts(
      * @param logWaitMillis how long the log has been waiting for its disk
      * @param ownLine the value of its own server line; empty for a standalone server
      * @param connections empty before release 0.7.0
-     * @param provesChanges empty before release 0.8.0, whose servers prove their changed files
+     * @param provesChanges whether the server proves its changed files; empty before release 0.8.0
      */
     public record Evidence(
             Optional<Backup> backup,

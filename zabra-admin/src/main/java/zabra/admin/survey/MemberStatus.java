@@ -62,7 +62,7 @@ public record MemberStatus(
         LATE,
         /** It does not tell its facts to this user. */
         NOT_ALLOWED,
-        /** The same, because it has refused the login of this user. */
+        /** It does not tell its facts, because it has refused the login of this user. */
         LOGIN_REFUSED
     }
 

@@ -12,7 +12,7 @@ import zabra.protocol.ErrorCode;
 final class Observations {
     private static final long SHOWN_PAUSE_MICROS = 1_000_000;
 
-    /** A healthy ensemble has had every check when the rate has allowed so many requests. */
+    /** A run is short if its rate allows fewer requests. A longer run has time for every check. */
     private static final long SHORT_RUN_REQUESTS = 5_000;
 
     final AwakeClock clock;

@@ -20,8 +20,8 @@ final class Periods {
     private static final String OTHERS = "other versions";
 
     /**
-     * The first answer also names the time before it, unless it comes later than this. By then
-     * somebody may have replaced a silent product.
+     * The time before the first answer counts for the product in that answer, if the answer comes
+     * within this time. After a longer silence, somebody may have replaced the product.
      */
     private static final long FIRST_ANSWER_MICROS = 600_000_000;
 

@@ -27,13 +27,14 @@ public final class StaleCache {
             return false;
         }
         String chosen = chosenCache(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        // The images have links to their caches in the place of the JDK's archives.
+        // Without a flag, checks the JDK's archive, because an image links that file to its cache.
         Path cache =
                 chosen.isEmpty()
                         ? Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")
                         : Path.of(chosen);
         List<File> classPath = JarStamp.classPath();
-        // The question for sharing comes last, so that a training also loads the comparison.
+        // Compares the jars before it asks whether the JVM uses a cache. So a training, which has
+        // no cache yet, also runs the comparison and puts its classes into the cache.
         if ((chosen.isEmpty() && !Files.exists(cache))
                 || !JarStamp.isOfOtherJars(cache, !chosen.isEmpty(), classPath)
                 || !System.getProperty("java.vm.info").contains("sharing")) {

@@ -28,7 +28,10 @@ public final class ConfigSource {
     private static final Pattern IN_SERVER_LINES =
             Pattern.compile("dynamicConfigFile|peerType|(c|secureC)lientPort(Address)?");
 
-    /** A line with the default value of such a key switches the check of host names on. */
+    /**
+     * Adding or removing one of these keys counts as a change even with its default value, because
+     * the line itself affects the check of host names.
+     */
     private static final List<ConfigKey> CHECKS_NAMES_IF_SET =
             List.of(TlsKeys.FIPS_MODE, TlsKeys.OF_SERVERS.names);
 

@@ -37,7 +37,7 @@ enum Direction {
         return value instanceof Number limit && limit.longValue() < lowest;
     }
 
-    /** A null stands for a default that follows from other facts, and cannot be compared. */
+    /** False for a null, which stands for a default that the server computes at its start. */
     private static boolean grows(Object from, Object to) {
         return switch (from) {
             case Boolean on -> !on || Boolean.TRUE.equals(to);

@@ -22,7 +22,7 @@ final class TlsKeySet {
     private final KeyGroup group;
     private final String prefix;
 
-    /** Of the keys that a call to a member, or a comparison for the clients, covers. */
+    /** The proof of most keys in this set: MEMBERS between servers, and else CLIENTS. */
     private final Proof proof;
 
     /** The certificate with its key. */

@@ -79,8 +79,9 @@ public record JarStamp(int jars, long checksum) {
      * Whether the cache may have classes that the class path does not have now. An unreadable file
      * counts, too.
      *
-     * @param isChosen whether a flag names the cache. Without a stamp it is then the user's own,
-     *     and counts if a jar is newer. Otherwise it is that of the JDK.
+     * @param isChosen whether a flag names the cache. It matters only for a cache without a stamp.
+     *     A named one is the user's own, and is stale if a jar is newer. An unnamed one is the
+     *     JDK's, and is never stale.
      */
     public static boolean isOfOtherJars(Path cache, boolean isChosen, List<File> classPath) {
         try {

@@ -79,7 +79,8 @@ public final class Preflight {
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
     public CheckReport checkConfig(
             Path file, List<String> overrides, boolean offline, ServerLog log) {
-        // The script has just read the environment files, and the data may take a minute.
+        // Takes the checksums of the environment files first, so that they match the flags that the
+        // script has just read. Somebody may edit the files while the check reads the data.
         NextFlags flags = ProcessFlags.ofThisProcess(Optional.of(file));
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
         if (loaded.isPresent()) {

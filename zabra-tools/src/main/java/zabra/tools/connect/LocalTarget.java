@@ -146,7 +146,10 @@ public final class LocalTarget {
                         + ", and its log says why. Run this as its user, in its container");
     }
 
-    /** Tells the server the flags of its next start. A server that misses them says so itself. */
+    /**
+     * Tells the server the flags of its next start. It ignores a failure, because the server then
+     * reports restart-unknown.
+     */
     public void noteFlags(NextFlags flags) {
         try (LocalRoute route = new LocalRoute(this, Call.LOOK_MILLIS)) {
             route.greet();

@@ -20,8 +20,8 @@ import zabra.server.serving.start.StartInputs;
 /**
  * Finds out whether this server would admit its old clients after a restart. Ports, users and
  * certificates must admit everybody whom they admit now, because a client of another member may
- * come later. For required TLS, a required login and the limits on connections, the clients of the
- * last ten minutes decide, as in a reload.
+ * come later. For required TLS and a required login, the clients of the last ten minutes decide, as
+ * in a reload. For the limits, the open connections decide.
  */
 public record ClientRestartProof(ClientShutOut clients, Certificates certificates)
         implements ChangeProofs.Prover {

@@ -21,8 +21,8 @@ import zabra.server.serving.start.StartInputs;
  * Finds out whether the other members would take this server back after a restart. It calls them
  * with the next certificates and logins, as a reload does.
  *
- * <p>It leaves out a member that turns the present settings away in the same manner. That member is
- * down or runs ZooKeeper, and the judge has its own findings for both.
+ * <p>It ignores a member whose call fails with the same error for the present settings. That member
+ * is down or runs ZooKeeper, and the judge reports both cases.
  */
 public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
         implements ChangeProofs.Prover {
@@ -65,7 +65,7 @@ public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
         } catch (TlsException e) {
             return List.of(new Doubt(e.getMessage(), true));
         }
-        // A call shows the certificate only as a caller's, but the other members call, too.
+        // Checks the certificate for incoming connections here, because a call does not show it.
         EnsembleConfig own = next.config().ensemble().orElseThrow();
         List<String> faults = new ArrayList<>(files.faults(own.ownHosts()));
         tls(running)
@@ -125,7 +125,7 @@ public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
         return !problem.isEmpty() && !isSilence(problem);
     }
 
-    /** The obstacles of a reload are whole sentences. */
+    /** Turns a reload's sentence into a clause, because a doubt completes another sentence. */
     private static Doubt doubt(String obstacle) {
         return Doubt.of(obstacle.replaceFirst("^Server", "server").replaceFirst("\\.$", ""));
     }

@@ -77,7 +77,9 @@ public final class ChangeProofs {
         callingMembers = false;
     }
 
-    /** Whether the present test has met changes that the last result does not cover. */
+    /**
+     * Whether the running test calls the members for new changes. The last result is then outdated.
+     */
     boolean isCallingMembers() {
         return callingMembers;
     }

@@ -38,7 +38,7 @@ public final class Forecast implements AutoCloseable {
 
     private static final long CLOSE_MILLIS = 500;
 
-    /** Two such waits are shorter than the wait of the check. */
+    /** {@link #noteFlags} waits this long twice, and must end before the check gives up. */
     private static final long FLAGS_MILLIS = 8_000;
 
     private final PeriodicTask timer = new PeriodicTask("zabra-forecast");
@@ -119,7 +119,7 @@ public final class Forecast implements AutoCloseable {
      */
     public void noteFlags(NextFlags flags) {
         if (nextStart.note(flags)) {
-            // A test that is running has begun without these flags.
+            // Drops the result of a running test, because that test has begun without these flags.
             restart.await(FLAGS_MILLIS);
             restart.forget();
             var _ = restart.within(FLAGS_MILLIS).join();

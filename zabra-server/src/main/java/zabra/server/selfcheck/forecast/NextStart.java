@@ -228,7 +228,7 @@ public final class NextStart {
             }
         }
         files.flagsOfLogins(next).forEach(flag -> changed.put(flag, Set.of(Proof.NONE)));
-        // A refused configuration has named the changed flags already.
+        // Leaves out the finding about the flags if a refused configuration has the same advice.
         checkProcess(files, changed)
                 .filter(one ->
                         found.stream().noneMatch(other -> other.remedy().equals(one.remedy())))
