@@ -131,8 +131,7 @@ final class EveryOperationTest {
     void eachEntranceAppliesTheRight(Operation<?, ?> operation) throws Exception {
         Call<?> call =
                 operation.equals(Operations.NOTE_FLAGS)
-                        ? Operations.NOTE_FLAGS.with(
-                                new NextFlags(List.of(), List.of(), List.of(), List.of()))
+                        ? Operations.NOTE_FLAGS.with(NextFlags.NONE)
                         : new Call<>(operation, ARGUMENTS.get(operation.arguments().syntax()));
         String found = call.arguments().equals("/0x7") ? "NONODE" : "ok";
         String forLocalUser = operation.path().matches("/backup|/store") ? "refused" : found;

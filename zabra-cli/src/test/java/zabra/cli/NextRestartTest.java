@@ -130,6 +130,10 @@ final class NextRestartTest {
             assertThat(awaitStatus("nothing proves the change of -javaagent:new.jar."))
                     .doesNotContain("hunter2");
 
+            LocalTarget.of(new DataLocation(file, null)).noteFlags(NextFlags.NONE);
+            awaitStatus("java.env has changed since the start");
+
+            tell(List.of(), List.of());
             Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Xmx3g\n");
             awaitStatus("java.env has changed since the start");
         }
@@ -193,6 +197,16 @@ final class NextRestartTest {
                                             .out()
                                             .contains("add --accept=restart-unknown\n")))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void aPortThatMovesToAllAddressesIsNotProved() throws Exception {
+        String everywhere = Files.readString(file);
+        Files.writeString(file, everywhere + "clientPortAddress=127.0.0.1\n");
+        try (var _ = start()) {
+            Files.writeString(file, everywhere);
+            awaitStatus("nothing proves the change of clientPort to all addresses");
         }
     }
 

@@ -63,6 +63,7 @@ import zabra.server.selfcheck.checklist.RootAcl;
 import zabra.server.selfcheck.forecast.ChangeProofs;
 import zabra.server.selfcheck.forecast.ContradictionWatch;
 import zabra.server.selfcheck.forecast.Forecast;
+import zabra.server.selfcheck.forecast.NextProcess;
 import zabra.server.selfcheck.forecast.NextStart;
 import zabra.server.selfcheck.metrics.ChartSamples;
 import zabra.server.selfcheck.metrics.LiveServerStatus;
@@ -132,7 +133,7 @@ public final class ZabraServer implements AutoCloseable {
     private final ConnectedClients connected;
     private final Forecast forecast;
     private final OwnFacts facts;
-    private final Optional<CertificateTrial> certificateTrial;
+
     private final Optional<MemberProofs> memberProofs;
     private final MemberProbes probes;
     private final OpenFindings findings;
@@ -158,6 +159,7 @@ public final class ZabraServer implements AutoCloseable {
         this.events = events;
         this.parts = parts;
         watched = new WatchedLog(configured.dirs());
+        NextProcess process = new NextProcess(configured);
         Clock clock = environment.clock();
         certificates = StartInputs.certificates(configured);
         parts.push(certificates);
@@ -166,7 +168,6 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(pages);
         pages.open();
         StartInputs inputs = claimDirectories();
-
         config = inputs.config();
         settings = new PresentSettings(inputs);
         disks = new ServerStorage(config, environment.disks(), watched, events, fatal);
@@ -204,10 +205,8 @@ public final class ZabraServer implements AutoCloseable {
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
         capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
         connected = newConnectedClients();
-        ReportSource others = dispatcher.membersFor(Caller.localUser());
-        certificateTrial = newCertificateTrial(others);
-        memberProofs = newMemberProofs(others);
-        forecast = newForecast(certificates);
+        memberProofs = newMemberProofs();
+        forecast = newForecast(process);
         facts = newFacts();
         probes = newProbes();
         findings = new OpenFindings(facts::withoutNewEvidence, probes::judgeAllAnswers, clock);
@@ -388,13 +387,17 @@ public final class ZabraServer implements AutoCloseable {
                 .map(own -> new CertificateTrial(settings, member, own, others, certificates));
     }
 
-    private Optional<MemberProofs> newMemberProofs(ReportSource others) {
+    private Optional<MemberProofs> newMemberProofs() {
+        ReportSource others = dispatcher.membersFor(Caller.localUser());
         return status.member()
                 .map(own ->
-                        new MemberProofs(settings, member, peer, own, others, certificateTrial));
+                        new MemberProofs(
+                                settings, member, peer, own, others, newCertificateTrial(others)));
     }
 
     private void followCertificates() {
+        Optional<CertificateTrial> certificateTrial =
+                memberProofs.flatMap(MemberProofs::certificateTrial);
         certificateTrial.ifPresent(CertificateTrial::start);
         certificates.whenChanged(() -> {
             forecast.reloaded();
@@ -415,13 +418,13 @@ public final class ZabraServer implements AutoCloseable {
                 next -> PeerLimits.warnings(next, PeerLimits.heapBytes(environment)));
     }
 
-    private Forecast newForecast(Certificates certificates) {
+    private Forecast newForecast(NextProcess process) {
         ChangeProofs proofs =
                 new ChangeProofs(
                         memberProofs.map(others -> new MemberRestartProof(others, certificates)),
                         new ClientRestartProof(
                                 new ClientShutOut(listener, pages, settings), certificates));
-        NextStart next = new NextStart(settings, status, disks, certificates, proofs);
+        NextStart next = new NextStart(settings, status, disks, certificates, process, proofs);
         Optional<ContradictionWatch> contradictions =
                 config.ensemble()
                         .map(own ->

@@ -142,7 +142,9 @@ final class AlertsTest {
         ObjectNode test = Deploy.YAML.createObjectNode().put("interval", "1m");
         addFaults(test.putArray("input_series"));
         String firing = "ALERTS{alertstate=\"firing\"}";
-        String ours = "ALERTS{job=\"zabra\", namespace=\"default\", team=\"default\"%s}";
+        String ours =
+                "ALERTS{job=\"zabra\", namespace=\"default\", team=\"default\"%s}"
+                        .formatted(chart ? ", ensemble=\"zabra\"" : "");
         expect(
                 test,
                 "group by (alertname) (last_over_time(%s[2h]))".formatted(firing),
@@ -153,8 +155,7 @@ final class AlertsTest {
                         .toList());
         expect(
                 test,
-                "last_over_time(ALERTS[2h]) unless last_over_time(%s[2h])"
-                        .formatted(ours.formatted(chart ? ", ensemble=\"zabra\"" : "")),
+                "last_over_time(ALERTS[2h]) unless last_over_time(%s[2h])".formatted(ours),
                 "100m",
                 List.of());
         for (int minute = 66; minute <= 90; minute++) {
@@ -198,11 +199,9 @@ final class AlertsTest {
     private static void addSeries(
             ArrayNode input, String start, String namespace, int pod, String values) {
         String labels =
-                "job='zabra', namespace='%1$s', team='%1$s', pod='zabra-%2$d',"
-                        + " instance='%1$s-%2$d', zone='%2$d'}";
-        input.addObject()
-                .put("series", start + labels.formatted(namespace, pod))
-                .put("values", values);
+                "job='zabra', namespace='%1$s', team='%1$s', pod='zabra-%2$d', instance='%1$s-%2$d', zone='%2$d'}"
+                        .formatted(namespace, pod);
+        input.addObject().put("series", start + labels).put("values", values);
     }
 
     /** Leaves the braces open. */

@@ -14,6 +14,9 @@ import java.util.List;
 public record NextFlags(
         List<String> files, List<String> properties, List<String> variables, List<String> untried) {
 
+    /** A check that has found a blocking problem sends this, and so withdraws earlier flags. */
+    public static final NextFlags NONE = new NextFlags(List.of(), List.of(), List.of(), List.of());
+
     /** Without the secrets. */
     @Override
     public String toString() {

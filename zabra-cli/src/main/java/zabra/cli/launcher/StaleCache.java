@@ -23,7 +23,7 @@ public final class StaleCache {
 
     /** Returns false at once if the JVM has the right classes. Otherwise it runs the main class. */
     public static boolean ranWithout(Class<?> main, String[] args) {
-        if (main.getClassLoader() != ClassLoader.getSystemClassLoader()) {
+        if (!ClassLoader.getSystemClassLoader().equals(main.getClassLoader())) {
             return false;
         }
         String chosen = chosenCache(ManagementFactory.getRuntimeMXBean().getInputArguments());

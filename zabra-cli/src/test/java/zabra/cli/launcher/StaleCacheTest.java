@@ -18,7 +18,8 @@ final class StaleCacheTest {
         public static void main(String[] args) {
             if (!StaleCache.ranWithout(Server.class, args)) {
                 ClassLoader loader = StaleCache.class.getClassLoader();
-                System.out.println(loader == ClassLoader.getSystemClassLoader() ? "cache" : "jars");
+                System.out.println(
+                        ClassLoader.getSystemClassLoader().equals(loader) ? "cache" : "jars");
             }
         }
     }

@@ -110,16 +110,18 @@ final class TlsKeySet {
                                 (quorum ? "servers" : "clients")
                                         + "' certificates are checked against the revocation list"
                                         + " that they name");
-        revocationService =
-                key("ocsp", Values.onlyTrue(), false)
-                        .provedBy(proof)
-                        .means(
-                                quorum
-                                        ? "servers' certificates are checked by the OCSP service"
-                                                + " that they name"
-                                        : "clients' certificates are checked by the OCSP service"
-                                                + " that they name, or by the list if they name"
-                                                + " none");
+        revocationService = declareRevocationService(quorum);
+    }
+
+    private Applied<Boolean> declareRevocationService(boolean quorum) {
+        return key("ocsp", Values.onlyTrue(), false)
+                .provedBy(proof)
+                .means(
+                        quorum
+                                ? "servers' certificates are checked by the OCSP service that they"
+                                        + " name"
+                                : "clients' certificates are checked by the OCSP service that they"
+                                        + " name, or by the list if they name none");
     }
 
     private Applied<ClientAuth> declareClientAuth(boolean quorum) {

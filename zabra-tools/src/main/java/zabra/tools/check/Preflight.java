@@ -81,7 +81,7 @@ public final class Preflight {
             Path file, List<String> overrides, boolean offline, ServerLog log) {
         // Takes the checksums of the environment files first, so that they match the flags that the
         // script has just read. Somebody may edit the files while the check reads the data.
-        NextFlags flags = ProcessFlags.ofThisProcess(Optional.of(file));
+        NextFlags flags = ProcessFlags.ofThisProcess(Optional.of(besideEnvironment(file)));
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
         if (loaded.isPresent()) {
             DataDirs dirs = loaded.get().config().dirs();
@@ -115,9 +115,9 @@ public final class Preflight {
                         .ifPresent(report.about("the ensemble")::add);
             } else {
                 DataLocation own = new DataLocation(dirs.data(), null);
-                if (!report.hasBlockers()) {
-                    LocalTarget.ifRunning(own).ifPresent(server -> server.noteFlags(flags));
-                }
+                LocalTarget.ifRunning(own)
+                        .ifPresent(server ->
+                                server.noteFlags(report.hasBlockers() ? NextFlags.NONE : flags));
                 ask(
                         servers,
                         Optional.of(config),
@@ -136,6 +136,12 @@ public final class Preflight {
             }
         }
         return report;
+    }
+
+    /** A path in the directory whose environment files the script has read. */
+    private static Path besideEnvironment(Path file) {
+        String directory = System.getenv().getOrDefault("ZOOCFGDIR", "");
+        return directory.isEmpty() ? file : Path.of(directory, "zoo.cfg");
     }
 
     /** Checks the servers until they pass or the wait ends, and reports the last result. */

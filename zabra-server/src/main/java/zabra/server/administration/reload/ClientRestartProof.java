@@ -16,6 +16,7 @@ import zabra.server.config.ServerConfig;
 import zabra.server.selfcheck.forecast.ChangeProofs;
 import zabra.server.selfcheck.forecast.ChangeProofs.Doubt;
 import zabra.server.serving.start.StartInputs;
+import zabra.storage.FailureText;
 
 /**
  * Finds out whether this server would admit its old clients after a restart. Ports, users and
@@ -123,7 +124,7 @@ public record ClientRestartProof(ClientShutOut clients, Certificates certificate
                     ? Optional.empty()
                     : TlsContext.read(after).stricterThan(certificates.of(before).get());
         } catch (TlsException e) {
-            return Optional.of(e.getMessage());
+            return Optional.of(FailureText.of(e));
         }
     }
 }

@@ -89,6 +89,11 @@ public final class MemberProofs {
         return status.learners().stream().map(LearnerStatus::sid).toList();
     }
 
+    /** Empty without TLS between servers. */
+    public Optional<CertificateTrial> certificateTrial() {
+        return trial;
+    }
+
     Set<Long> others() {
         Set<Long> others = new TreeSet<>(status.membership().members().keySet());
         others.remove(status.self().sid());

@@ -16,6 +16,7 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.selfcheck.forecast.ChangeProofs;
 import zabra.server.selfcheck.forecast.ChangeProofs.Doubt;
 import zabra.server.serving.start.StartInputs;
+import zabra.storage.FailureText;
 
 /**
  * Finds out whether the other members would take this server back after a restart. It calls them
@@ -63,7 +64,7 @@ public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
         try {
             files = TlsContext.read(tls(next).get().options());
         } catch (TlsException e) {
-            return List.of(new Doubt(e.getMessage(), true));
+            return List.of(new Doubt(FailureText.of(e), true));
         }
         // Checks the certificate for incoming connections here, because a call does not show it.
         EnsembleConfig own = next.config().ensemble().orElseThrow();

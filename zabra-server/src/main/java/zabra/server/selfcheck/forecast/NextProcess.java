@@ -22,7 +22,7 @@ import zabra.server.serving.start.ProcessFlags;
  * can try a change of them, so this class remembers what {@code zabra check} has tried.
  * Thread-safe.
  */
-final class NextProcess {
+public final class NextProcess {
 
     /**
      * @param sums the checksums of the environment files
@@ -37,8 +37,9 @@ final class NextProcess {
     private final List<Path> program = StartFiles.program();
     private volatile Optional<Checked> checked = Optional.empty();
 
-    NextProcess(Optional<Path> config) {
-        this.config = config;
+    /** Call it before the server loads its data, so that an edit during the start counts. */
+    public NextProcess(ServerConfig started) {
+        config = started.monitor().source().flatMap(ConfigSource::file);
         sumsAtStart = StartFiles.environment(config);
     }
 
@@ -57,15 +58,19 @@ final class NextProcess {
                 program.stream().filter(file -> !Files.isReadable(file)).toList());
     }
 
-    /** Returns false if nothing has changed, or if the check has read other files. */
+    /**
+     * Takes the flags of a check that has read today's files. Any other check withdraws the earlier
+     * flags. Returns whether the next start must be tested again.
+     */
     boolean note(NextFlags flags) {
         State now = state();
-        if (now.equals(new State(sumsAtStart, List.of()))
-                || !List.copyOf(now.sums.values()).equals(flags.files())) {
-            return false;
-        }
-        checked = Optional.of(new Checked(now, flags));
-        return true;
+        Optional<Checked> before = checked;
+        checked =
+                Optional.of(new Checked(now, flags))
+                        .filter(_ ->
+                                !now.equals(new State(sumsAtStart, List.of()))
+                                        && List.copyOf(now.sums.values()).equals(flags.files()));
+        return checked.isPresent() || before.isPresent();
     }
 
     /**

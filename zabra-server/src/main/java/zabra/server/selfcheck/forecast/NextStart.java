@@ -95,6 +95,7 @@ public final class NextStart {
             ServerStatus status,
             ServerStorage storage,
             Certificates certificates,
+            NextProcess process,
             ChangeProofs proofs) {
         this.present = present;
         this.proofs = proofs;
@@ -107,7 +108,7 @@ public final class NextStart {
                 List.of(
                         identity(running.dirs().snapshotFiles()),
                         identity(running.dirs().logFiles()));
-        process = new NextProcess(source.flatMap(ConfigSource::file));
+        this.process = process;
         List<Object> inputs = loginInputs(running);
         // Somebody may have changed the logins while the start loaded the data.
         triedLogins = StartFiles.logins(running, false).equals(logins()) ? inputs : List.of();
@@ -219,6 +220,9 @@ public final class NextStart {
         }
         if (!changed.isEmpty() || !found.isEmpty()) {
             checkNewPorts(next);
+            widenedPorts(next)
+                    .forEach(port ->
+                            changed.put(port.name() + " to all addresses", Set.of(Proof.NONE)));
         }
         checkNames(next);
         for (Path file : StartFiles.changed(logins(), StartFiles.logins(next, false))) {
@@ -499,6 +503,20 @@ public final class NextStart {
                 throw new IOException(port + " cannot be opened: " + taken.get());
             }
         }
+    }
+
+    /**
+     * The ports that the next start would open on all addresses, and this server has on one. No
+     * trial can bind them, and another process may have them on another address.
+     */
+    private List<NeededPort> widenedPorts(ServerConfig next) {
+        List<NeededPort> open = NeededPort.of(running);
+        return NeededPort.of(next).stream()
+                .filter(port ->
+                        port.isWildcard()
+                                && open.stream()
+                                        .anyMatch(own -> own.overlaps(port) && !own.isWildcard()))
+                .toList();
     }
 
     private static void checkNames(ServerConfig next) throws IOException {

@@ -37,7 +37,7 @@ public record NeededPort(String name, InetSocketAddress address) {
                 && (isWildcard() || other.isWildcard() || address.equals(other.address));
     }
 
-    private boolean isWildcard() {
+    public boolean isWildcard() {
         return !address.isUnresolved() && address.getAddress().isAnyLocalAddress();
     }
 
