@@ -12,7 +12,7 @@ printf '\n%s\n' "$zabra_line"
 # With Bash 3.2, `export -p` would also print names that no shell can set.
 zabra_quote="'\"'\"'"
 for zabra_name in $(compgen -e); do
-    # The check has added to its own variables since it started this Bash.
+    # Skips ZABRA_CHECK_*, because the check has newer values.
     [[ $zabra_name =~ ^[A-Za-z_][A-Za-z0-9_]*$ && $zabra_name != ZABRA_CHECK_* ]] || continue
     zabra_value=${!zabra_name:-}
     zabra_value=${zabra_value//\'/$zabra_quote}

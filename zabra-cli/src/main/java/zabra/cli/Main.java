@@ -23,7 +23,7 @@ public final class Main {
      * lost.
      */
     public static void main(String[] args) {
-        // This must come first, because each class that runs earlier may be that of other jars.
+        // This must come first, because any earlier class may come from a stale cache.
         if (args.length > 0
                 && List.of("server", "dev").contains(args[0])
                 && StaleCache.ranWithout(Main.class, args)) {

@@ -195,7 +195,7 @@ public record ServerFacts(
         return evidence.logWaitMillis.isPresent();
     }
 
-    /** Whether the server says so if nothing proves a change. Releases before 0.8.0 do not. */
+    /** Whether the server reports unproven changes. Releases before 0.8.0 do not. */
     public boolean provesChanges() {
         return evidence.provesChanges.orElse(false);
     }

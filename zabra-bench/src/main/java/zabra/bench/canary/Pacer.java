@@ -86,7 +86,7 @@ final class Pacer {
         askedMicros = Long.MAX_VALUE;
     }
 
-    /** How long the share of the further requests takes to pay for so many. */
+    /** The time in which the rate allows this many further requests. */
     long micros(int requests) {
         return (long)
                 (1e6 * requests / Math.max(FURTHER_SHARE * rate - pings, FURTHER_SHARE_MIN * rate));

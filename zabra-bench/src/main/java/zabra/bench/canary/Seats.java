@@ -15,7 +15,7 @@ import zabra.client.SessionState;
 final class Seats {
     private static final long VISIT_MICROS = 10_000_000;
 
-    /** The rate must allow so many checks between two visits, or visitors would use it up. */
+    /** The fewest checks between two visits, so that visitors do not use up the rate. */
     private static final int REQUESTS_PER_VISIT = 20;
 
     /** So seldom a visitor lets its session expire. The others close it. */

@@ -67,7 +67,7 @@ public final class DataVolumes {
 
     /** The same for one directory, and any number of bytes. */
     public static Optional<String> lackOfRoom(Path directory, long neededBytes) {
-        // A File reads no table of mounts. It has a total of 0 after an error.
+        // Unlike FileStore, File reads no mount table. After an error, its total is 0.
         File volume = new File(directory.toString());
         long free = volume.getUsableSpace();
         return free >= neededBytes || volume.getTotalSpace() == 0

@@ -40,7 +40,7 @@ public final class MeasuredDirectory {
 
     private enum State {
         IDLE,
-        /** A listing or the pause after it runs. */
+        /** The thread is listing, or pausing afterwards. */
         BUSY,
         /** The same, and another listing must follow. */
         DUE,

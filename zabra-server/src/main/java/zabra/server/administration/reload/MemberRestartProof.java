@@ -126,7 +126,7 @@ public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
         return !problem.isEmpty() && !isSilence(problem);
     }
 
-    /** Turns a reload's sentence into a clause, because a doubt completes another sentence. */
+    /** Drops the capital and the full stop, because the text continues a sentence. */
     private static Doubt doubt(String obstacle) {
         return Doubt.of(obstacle.replaceFirst("^Server", "server").replaceFirst("\\.$", ""));
     }

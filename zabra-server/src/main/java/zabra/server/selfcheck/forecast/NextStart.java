@@ -129,7 +129,7 @@ public final class NextStart {
         }
         List<Finding> found = new ArrayList<>(last.found);
         last.pending.map(proofs::run).ifPresent(found::addAll);
-        // The other findings would advise a restart.
+        // Reports only the failure, because the other findings would advise a restart.
         Optional<Finding> failure =
                 found.stream().filter(one -> one.is(FindingKind.RESTART_FAILS)).findFirst();
         if (failure.isPresent()) {
