@@ -42,6 +42,26 @@ final class DocumentsTest {
                     "repo1." + "maven.org",
                     "registry-1." + "docker.io");
 
+    /** The pages and headings that releases name, without ".md". Their links must keep working. */
+    private static final String RELEASED =
+            """
+            README access access#clients-with-a-digest-login access#older-servers
+            access#pods-and-proxies-need-logins adoption backup benchmarks chart chart-values
+            checklist clickhouse client commands configuration console decisions/README divergence
+            divergence#what-monitors-notice embedding failover findings formats images install
+            internals/bounds internals/recovery-rules internals/releasing internals/scenarios
+            internals/simulation internals/storage internals/zab kubernetes limits load
+            load#administrators logins#users-with-passwords machine#the-aot-cache members
+            members#without-reconfiguration metrics migration monitoring operations
+            operations#a-lost-log operations#damaged-files operations#restart-all-servers
+            operations#saved-copies recovery recovery#a-lost-log recovery#access-rules
+            recovery#damaged-files recovery#go-back recovery#saved-copies
+            recovery#the-quorum-is-lost-for-good reload reload#users-and-passwords rights
+            rights#administrators s3 security security#replace-the-authority
+            security#who-may-do-what semantics shell status status#who-may-ask testing upgrading
+            zab
+            """;
+
     private final Repository repository = Repository.ofWorkingDirectory();
 
     @Test
@@ -58,6 +78,16 @@ final class DocumentsTest {
             }
         }
         assertThat(broken).as("links that lead nowhere").isEmpty();
+    }
+
+    @Test
+    void everyReleasedLinkLeadsSomewhere() throws IOException {
+        Path index = repository.root().resolve("docs/README.md");
+        List<String> broken = new ArrayList<>();
+        for (String link : RELEASED.strip().split("\\s+")) {
+            check(index, link.replaceFirst("^[^#]+", "$0.md"), broken);
+        }
+        assertThat(broken).as("released links that lead nowhere").isEmpty();
     }
 
     @Test

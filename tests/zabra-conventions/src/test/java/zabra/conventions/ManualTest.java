@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Readers can find each page: from the index, from a message, and by a released name. */
+/** Readers can find each page: from the index, and from a message. */
 final class ManualTest {
     private static final Pattern LINK = Pattern.compile("(?m)^\\* \\[[^]]+]\\(([^)]+)\\)");
 
@@ -21,21 +21,8 @@ final class ManualTest {
             Pattern.compile(
                     "(?:\"([A-Z][\\w ,]+)\" in )?(docs/[\\w/-]+\\.md)(?:, \"([A-Z][\\w ,]+)\")?");
 
-    private static final String RELEASED =
-            """
-            benchmarks clickhouse client configuration console divergence embedding failover
-            formats images install kubernetes limits load members migration monitoring operations
-            recovery security semantics shell testing upgrading zab decisions/README
-            """;
-
     private final Repository repository = Repository.ofWorkingDirectory();
     private final Path docs = repository.root().resolve("docs");
-
-    @Test
-    void releasedPagesExist() {
-        assertThat(RELEASED.strip().split("\\s+"))
-                .allSatisfy(name -> assertThat(docs.resolve(name + ".md")).exists());
-    }
 
     @Test
     void anIndexListsEachPage() throws IOException {
