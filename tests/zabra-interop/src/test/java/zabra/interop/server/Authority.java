@@ -25,6 +25,7 @@ public final class Authority {
                         .ecp256()
                         .subject("CN=" + name)
                         .setIsCertificateAuthority(true)
+                        .notAfter(Instant.now().plus(3650, ChronoUnit.DAYS))
                         .buildSelfSigned();
         Files.writeString(trustStore(), root.getCertificatePEM());
     }
