@@ -136,10 +136,16 @@ final class KeptSessionsTest {
     }
 
     /** Waits until a silent session with this timeout has expired. */
-    private static void awaitExpiry(Member leader, int timeoutMillis) throws IOException {
-        try (RawClient silent = logIn(RawClient.connect(leader.port(), timeoutMillis))) {
-            assertThat(silent.awaitClosed()).isTrue();
-        }
+    private static void awaitExpiry(Member leader, int timeoutMillis) {
+        // Tries again, because on a busy machine a short session can end before its first reply.
+        Await.until(
+                "a silent session expires",
+                Ensemble.PATIENCE,
+                () -> {
+                    try (RawClient silent = RawClient.connect(leader.port(), timeoutMillis)) {
+                        return logIn(silent).awaitClosed();
+                    }
+                });
     }
 
     /** Returns the first connection that gets an answer. */
