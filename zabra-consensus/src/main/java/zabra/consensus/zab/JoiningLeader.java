@@ -208,7 +208,8 @@ final class JoiningLeader implements Phase {
         if (stage == LearningStage.INTRODUCED) {
             // A proxy may have accepted the connection before the leader listens.
             stage = LearningStage.DIALING;
-            dialAgain(" closes the connection without an answer; its log may say why");
+            String silent = " closes the connection without an answer; its log may say why";
+            dialAgain(lost.whyClosed().map(" refuses this server: "::concat).orElse(silent));
         } else {
             fail(" is gone: connection closed");
         }

@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import java.util.List;
+import java.util.Optional;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
@@ -37,4 +38,9 @@ public interface Link {
 
     /** Closes the link at once, and drops what is queued. {@link Zab} gets no event for it. */
     void close();
+
+    /** Why the other server has closed the link, such as a wrong login; empty if not known. */
+    default Optional<String> whyClosed() {
+        return Optional.empty();
+    }
 }

@@ -368,8 +368,11 @@ final class LearningTest {
             follower.zab.onDialed(3, link);
             follower.asked();
         }
+        link.whyClosed = Optional.of("wrong password");
         follower.zab.onClosed(link);
         assertThat(follower.asked()).containsExactly("role LOOKING");
+        assertThat(follower.zab.lookingBecause())
+                .isEqualTo("leader 3 refuses this server: wrong password");
     }
 
     @Test

@@ -3,6 +3,7 @@ package zabra.consensus.zab;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -314,6 +315,8 @@ final class Recorder implements EnsembleEffects {
     final class RecordedLink implements Link {
         private final String name = "link" + ++links;
 
+        Optional<String> whyClosed = Optional.empty();
+
         /** Messages from the other side. */
         void says(QuorumMessage... messages) {
             for (QuorumMessage message : messages) {
@@ -337,6 +340,11 @@ final class Recorder implements EnsembleEffects {
         @Override
         public void close() {
             asked.add(name + " close");
+        }
+
+        @Override
+        public Optional<String> whyClosed() {
+            return whyClosed;
         }
     }
 

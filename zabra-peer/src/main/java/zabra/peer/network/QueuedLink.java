@@ -2,6 +2,7 @@ package zabra.peer.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import zabra.peer.ensemble.LinkStats;
 import zabra.peer.ensemble.PeerLink;
 import zabra.protocol.quorum.QuorumMessage;
@@ -72,6 +73,11 @@ final class QueuedLink implements PeerLink {
             queued.clear();
             link.closeSoon();
         }
+    }
+
+    @Override
+    public Optional<String> whyClosed() {
+        return link.wire().whyClosed();
     }
 
     @Override

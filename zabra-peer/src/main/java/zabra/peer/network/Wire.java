@@ -10,7 +10,7 @@ public interface Wire {
     /** The address of the other machine; empty if it is not known. */
     String remoteHost();
 
-    /** Why the other server has closed the connection; empty if that is not known. */
+    /** Why the other server has closed the connection; empty if that is not known. Any thread. */
     default Optional<String> whyClosed() {
         return Optional.empty();
     }
