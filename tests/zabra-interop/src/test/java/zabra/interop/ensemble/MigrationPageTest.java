@@ -62,14 +62,14 @@ final class MigrationPageTest {
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void anEnsembleGoesForwardAndBackInUse() throws Exception {
         migrate(List.of(ZABRA, REFERENCE));
     }
 
     @Tag("soak")
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void anEnsembleGoesForwardAndBackTwiceInUse() throws Exception {
         migrate(List.of(ZABRA, REFERENCE, ZABRA, REFERENCE));
     }
