@@ -84,7 +84,7 @@ final class DocumentsTest {
     void everyReleasedLinkLeadsSomewhere() throws IOException {
         Path index = repository.root().resolve("docs/README.md");
         List<String> broken = new ArrayList<>();
-        for (String link : RELEASED.strip().split("\\s+")) {
+        for (String link : RELEASED.strip().split("\\s+", -1)) {
             check(index, link.replaceFirst("^[^#]+", "$0.md"), broken);
         }
         assertThat(broken).as("released links that lead nowhere").isEmpty();
