@@ -53,6 +53,14 @@ class SimulationTest {
         hold(1, 60, options -> options.withServers(5));
     }
 
+    /** A limit delays the requests of a client that is gone, or slow disks delay the commits. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(longs = {1_312_816, 1_314_040})
+    void aSessionMayLiveLongerWhileRequestsWait(long seed) {
+        hold(seed, 1, options -> options);
+    }
+
     @Tag("slow")
     @Test
     void recipesHoldTheirPromises() {

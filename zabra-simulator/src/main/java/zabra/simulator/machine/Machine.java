@@ -207,6 +207,11 @@ public final class Machine {
         return server.confirmedMillis();
     }
 
+    /** The requests and pings of the session that the running server has taken. */
+    long requestsTaken(long sessionId) {
+        return server == null ? 0 : server.requestsTaken(sessionId);
+    }
+
     /** The number in an epoch file, as it stands on the disk itself; -1 where there is none. */
     long epochOnDisk(String file) {
         return files.epoch(file);

@@ -317,6 +317,10 @@ final class ServerProcess {
         return peer.lease().confirmedMillis();
     }
 
+    long requestsTaken(long sessionId) {
+        return clients.stream().mapToLong(client -> client.requestsTaken(sessionId)).sum();
+    }
+
     /** Whether clients are served. */
     boolean isServing() {
         return alone || peer.view().serving();

@@ -70,6 +70,13 @@ final class SimulatedTransport implements Transport, Network.Receiver {
                 });
     }
 
+    /** The requests and pings of the session that the server has taken from this connection. */
+    long requestsTaken(long sessionId) {
+        boolean isOfSession = connection != null && connection.sessionId() == sessionId;
+        // The first packet is the ConnectRequest.
+        return isOfSession ? connection.stats().received() - 1 : 0;
+    }
+
     // From the network.
 
     @Override

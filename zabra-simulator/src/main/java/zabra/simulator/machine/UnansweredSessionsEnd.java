@@ -16,10 +16,11 @@ import zabra.simulator.world.World;
 
 /**
  * A session whose client gets no answer ends after two timeouts and a few ticks in which the quorum
- * works, whatever else recurs. That time begins again with each election and each move.
+ * works, whatever else recurs. That time begins again with each election and each move. It also
+ * begins again when a server takes a request of the session, which a limit may have delayed.
  *
- * <p>The quorum works while it confirms a healthy leader, and no data piles up. The first tick
- * after a fault does not count, because a leader that stood still skips it.
+ * <p>The quorum works while it confirms a healthy leader, and commits the leader's proposals. The
+ * first tick after a fault does not count, because a leader that stood still skips it.
  */
 public final class UnansweredSessionsEnd implements Check {
     public static final String RULE = "a session whose client gets no answer ends";
@@ -39,6 +40,9 @@ public final class UnansweredSessionsEnd implements Check {
         /** The longest timeout that a server may have for the session. */
         int timeoutMillis;
 
+        /** The sum over all running servers, at the last look. */
+        long requestsTaken;
+
         long workedMillis;
     }
 
@@ -49,6 +53,13 @@ public final class UnansweredSessionsEnd implements Check {
     /** The open sessions of the history. */
     private final Map<Long, Life> lives = new TreeMap<>();
 
+    /** The last zxid that each server has logged since it began to serve. */
+    private final Map<String, Long> loggedZxids = new TreeMap<>();
+
+    /** The leader's last proposal at the last look. */
+    private long proposedZxid;
+
+    private long committedZxid;
     private long confirmedMillis;
     private long workingSinceMillis;
 
@@ -66,7 +77,13 @@ public final class UnansweredSessionsEnd implements Check {
     }
 
     @Override
+    public void appending(Ledger ledger, long zxid, byte[] txn) {
+        loggedZxids.put(ledger.server(), zxid);
+    }
+
+    @Override
     public void delivered(long zxid, LoggedTxn txn) {
+        committedZxid = zxid;
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
             Life life = lives.computeIfAbsent(txn.sessionId(), _ -> new Life());
             life.timeoutMillis = Math.max(life.timeoutMillis, timeoutMillis);
@@ -106,6 +123,7 @@ public final class UnansweredSessionsEnd implements Check {
 
     @Override
     public void started(String server) {
+        loggedZxids.remove(server);
         if (machines.size() == 1) {
             lives.values().forEach(life -> life.workedMillis = 0);
         }
@@ -113,6 +131,7 @@ public final class UnansweredSessionsEnd implements Check {
 
     @Override
     public void serving(Ledger ledger, boolean leads, long epoch) {
+        loggedZxids.remove(ledger.server());
         // A learner that joins repeats the touches of its clients.
         for (Life life : lives.values()) {
             if (leads
@@ -140,9 +159,12 @@ public final class UnansweredSessionsEnd implements Check {
         long now = world.time().nowMillis();
         int tickMillis = machines.getFirst().options().tickMillis();
         Optional<Machine> leader = workingLeader();
+        // A leader whose proposals wait for a slow disk may have no room for the next one.
+        boolean commits = committedZxid >= proposedZxid;
+        proposedZxid = leader.map(found -> loggedZxids.get(found.name())).orElse(0L);
         if (leader.isEmpty()) {
             workingSinceMillis = now + LOOK_MILLIS;
-        } else if (now - LOOK_MILLIS >= workingSinceMillis + tickMillis) {
+        } else if (commits && now - LOOK_MILLIS >= workingSinceMillis + tickMillis) {
             lives.forEach((id, life) -> count(id, life, leader.get(), tickMillis));
         }
     }
@@ -174,7 +196,9 @@ public final class UnansweredSessionsEnd implements Check {
         if (life.last == null || !life.last.isClosed()) {
             return;
         }
-        life.workedMillis += LOOK_MILLIS;
+        long taken = machines.stream().mapToLong(machine -> machine.requestsTaken(id)).sum();
+        life.workedMillis = taken > life.requestsTaken ? 0 : life.workedMillis + LOOK_MILLIS;
+        life.requestsTaken = taken;
         if (life.workedMillis > 2L * life.timeoutMillis + TICKS * tickMillis + COMMIT_MILLIS) {
             throw new Violation(
                     RULE,
