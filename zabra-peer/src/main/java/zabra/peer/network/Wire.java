@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * A connection to another server; in production a socket. {@code toString} returns the remote
- * address and port. Loop only.
+ * address and port. Loop only, except for {@link #whyClosed}.
  */
 public interface Wire {
     /** The address of the other machine; empty if it is not known. */
