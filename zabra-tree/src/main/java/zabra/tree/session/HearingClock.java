@@ -37,8 +37,10 @@ final class HearingClock {
     /**
      * Moves on to {@code nowMillis} by at most one tick; by nothing where this call comes more than
      * two ticks after the one before, unless that one did, too.
+     *
+     * @return whether this call comes that late
      */
-    void advance(long nowMillis) {
+    boolean advance(long nowMillis) {
         long gap = nowMillis - lastMillis;
         lastMillis = nowMillis;
         boolean late = gap > 2L * tickMillis;
@@ -47,6 +49,7 @@ final class HearingClock {
             stalledMillis = stalled + (late && !lateBefore ? gap : gap - tickMillis);
         }
         lateBefore = late;
+        return late;
     }
 
     /** Moves on to {@code nowMillis} however far that is: what was before no longer matters. */

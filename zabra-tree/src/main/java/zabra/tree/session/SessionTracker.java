@@ -219,11 +219,16 @@ public final class SessionTracker implements SessionCheck {
      */
     public void expire(long nowMillis, LongConsumer expired) {
         start(nowMillis);
-        clock.advance(nowMillis);
+        boolean stalled = clock.advance(nowMillis);
         long tick = tickOf(clock.toHearing(nowMillis));
         while (emptyTick < tick) {
             emptyTick++;
             expireBucket(nowMillis, expired);
+        }
+        if (stalled) {
+            // A touch before this call lies in the future. The session's bucket may be due only
+            // after a whole timeout, and a correction then would double the timeout.
+            sessions.forEach(session -> session.limitHeard(latestHeardMillis()));
         }
     }
 

@@ -289,16 +289,18 @@ class SessionTrackerTest {
         assertThat(expired).containsExactly(1L);
     }
 
-    @Test
-    void aTouchDuringAStallNotYetNoticedOnlyLengthensALife() {
-        SessionTracker.Session session = tracker.add(1, 300, 0);
+    @ParameterizedTest
+    @ValueSource(longs = {50, 150, 201, 500, 3_000, 60_000})
+    void aTouchBeforeAStallIsNoticedGivesOnlyOneTimeout(long stallMillis) {
+        SessionTracker.Session session = tracker.add(1, 3_000, 0);
         runTo(100);
-        now += 10_000;
-        session.touch(now);
+        now += stallMillis;
+        long touched = now;
+        session.touch(touched);
         tracker.expire(now, expired::add);
-        runTo(now + 399);
+        runTo(touched + 3_000);
         assertThat(expired).isEmpty();
-        runTo(now + 10_500);
+        runTo(touched + 3_000 + 3 * TICK);
         assertThat(expired).containsExactly(1L);
     }
 
