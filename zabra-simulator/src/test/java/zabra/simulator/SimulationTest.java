@@ -53,10 +53,12 @@ class SimulationTest {
         hold(1, 60, options -> options.withServers(5));
     }
 
-    /** A limit delays the requests of a client that is gone, or slow disks delay the commits. */
+    /**
+     * A limit delays the requests of a client that is gone, or the leader has no room to propose.
+     */
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(longs = {1_312_816, 1_314_040})
+    @ValueSource(longs = {1_312_816, 1_314_040, 1_316_932, 1_317_428})
     void aSessionMayLiveLongerWhileRequestsWait(long seed) {
         hold(seed, 1, options -> options);
     }

@@ -303,6 +303,11 @@ public final class Replica implements ReplicaInbox {
         return memory.isFull();
     }
 
+    /** Whether a leader or a single server has room for another transaction. */
+    public boolean mayPropose() {
+        return memory.mayPropose();
+    }
+
     @Override
     public long lastZxid() {
         return applier.lastZxid();

@@ -207,6 +207,11 @@ public final class Machine {
         return server.confirmedMillis();
     }
 
+    /** Only while the server runs. */
+    boolean hadRoomToProposeFor(long micros) {
+        return server.hadRoomToProposeFor(micros);
+    }
+
     /** The requests and pings of the session that the running server has taken. */
     long requestsTaken(long sessionId) {
         return server == null ? 0 : server.requestsTaken(sessionId);

@@ -97,6 +97,9 @@ final class ServerProcess {
     private long busyUntilMicros;
     private long timerMicros = Long.MAX_VALUE;
 
+    /** Since when the replica has had room to propose; the largest value while it has none. */
+    private long roomSinceMicros;
+
     /** Recovers; runs when this returns. */
     ServerProcess(
             Machine machine, Incarnation life, Fuse fuse, Network network, Tampering tampering)
@@ -315,6 +318,10 @@ final class ServerProcess {
 
     long confirmedMillis() {
         return peer.lease().confirmedMillis();
+    }
+
+    boolean hadRoomToProposeFor(long micros) {
+        return roomSinceMicros <= time.nowMicros() - micros;
     }
 
     long requestsTaken(long sessionId) {
@@ -554,6 +561,10 @@ final class ServerProcess {
 
     /** Tells the checks what clients may see since the last turn. */
     private void show() {
+        roomSinceMicros =
+                peer.replica().mayPropose()
+                        ? Math.min(roomSinceMicros, time.nowMicros())
+                        : Long.MAX_VALUE;
         boolean serves = isServing();
         if (serves && !serving && !alone) {
             MemberView view = peer.view();

@@ -19,8 +19,8 @@ import zabra.simulator.world.World;
  * works, whatever else recurs. That time begins again with each election and each move. It also
  * begins again when a server takes a request of the session, which a limit may have delayed.
  *
- * <p>The quorum works while it confirms a healthy leader, and commits the leader's proposals. The
- * first tick after a fault does not count, because a leader that stood still skips it.
+ * <p>The quorum works while it confirms a healthy leader, which has room to propose. The first tick
+ * after a fault does not count, because a leader that stood still skips it.
  */
 public final class UnansweredSessionsEnd implements Check {
     public static final String RULE = "a session whose client gets no answer ends";
@@ -53,13 +53,6 @@ public final class UnansweredSessionsEnd implements Check {
     /** The open sessions of the history. */
     private final Map<Long, Life> lives = new TreeMap<>();
 
-    /** The last zxid that each server has logged since it began to serve. */
-    private final Map<String, Long> loggedZxids = new TreeMap<>();
-
-    /** The leader's last proposal at the last look. */
-    private long proposedZxid;
-
-    private long committedZxid;
     private long confirmedMillis;
     private long workingSinceMillis;
 
@@ -77,13 +70,7 @@ public final class UnansweredSessionsEnd implements Check {
     }
 
     @Override
-    public void appending(Ledger ledger, long zxid, byte[] txn) {
-        loggedZxids.put(ledger.server(), zxid);
-    }
-
-    @Override
     public void delivered(long zxid, LoggedTxn txn) {
-        committedZxid = zxid;
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
             Life life = lives.computeIfAbsent(txn.sessionId(), _ -> new Life());
             life.timeoutMillis = Math.max(life.timeoutMillis, timeoutMillis);
@@ -123,7 +110,6 @@ public final class UnansweredSessionsEnd implements Check {
 
     @Override
     public void started(String server) {
-        loggedZxids.remove(server);
         if (machines.size() == 1) {
             lives.values().forEach(life -> life.workedMillis = 0);
         }
@@ -131,7 +117,6 @@ public final class UnansweredSessionsEnd implements Check {
 
     @Override
     public void serving(Ledger ledger, boolean leads, long epoch) {
-        loggedZxids.remove(ledger.server());
         // A learner that joins repeats the touches of its clients.
         for (Life life : lives.values()) {
             if (leads
@@ -159,12 +144,9 @@ public final class UnansweredSessionsEnd implements Check {
         long now = world.time().nowMillis();
         int tickMillis = machines.getFirst().options().tickMillis();
         Optional<Machine> leader = workingLeader();
-        // A leader whose proposals wait for a slow disk may have no room for the next one.
-        boolean commits = committedZxid >= proposedZxid;
-        proposedZxid = leader.map(found -> loggedZxids.get(found.name())).orElse(0L);
         if (leader.isEmpty()) {
             workingSinceMillis = now + LOOK_MILLIS;
-        } else if (commits && now - LOOK_MILLIS >= workingSinceMillis + tickMillis) {
+        } else if (now - LOOK_MILLIS >= workingSinceMillis + tickMillis) {
             lives.forEach((id, life) -> count(id, life, leader.get(), tickMillis));
         }
     }
@@ -180,6 +162,7 @@ public final class UnansweredSessionsEnd implements Check {
         boolean isConfirmed = confirmedMillis != before || confirmedMillis == Long.MAX_VALUE;
         return leader.filter(found ->
                 isConfirmed
+                        && found.hadRoomToProposeFor(LOOK_MILLIS * 1_000)
                         && !world.network().isSlow()
                         && Machine.areQuorum(
                                 healthy.stream()
