@@ -38,11 +38,12 @@ final class HearingClock {
      * Moves on to {@code nowMillis} by at most one tick; by nothing where this call comes more than
      * two ticks after the one before, unless that one did, too.
      *
-     * @return whether this call comes that late
+     * @return whether more than two ticks have passed since the last call
      */
     boolean advance(long nowMillis) {
-        long gap = nowMillis - lastMillis;
-        lastMillis = nowMillis;
+        // The caller may have read its time before the last skipTo, and the clock never goes back.
+        long gap = Math.max(0, nowMillis - lastMillis);
+        lastMillis += gap;
         boolean late = gap > 2L * tickMillis;
         if (gap > tickMillis) {
             long stalled = stalledMillis;

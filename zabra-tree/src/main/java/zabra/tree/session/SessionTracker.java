@@ -19,7 +19,7 @@ import zabra.tree.prepare.SessionCheck;
  * tick + tick}: between its timeout and one tick more. Sessions lie in buckets, one per tick. A
  * touch only notes the time; when a session's bucket comes due, it moves on to the bucket of its
  * deadline as it is then. So a touch is one comparison, and a tick costs what lies in one bucket,
- * whatever the number of sessions.
+ * whatever the number of sessions. Only the first tick after a stall visits all sessions.
  *
  * <p><b>The allowance.</b> A touch follows an answer to the client. Every other renewal is an
  * extension. Extensions keep a session beyond its deadline only for its allowance: one more timeout
@@ -226,8 +226,8 @@ public final class SessionTracker implements SessionCheck {
             expireBucket(nowMillis, expired);
         }
         if (stalled) {
-            // A touch before this call lies in the future. The session's bucket may be due only
-            // after a whole timeout, and a correction then would double the timeout.
+            // A touch between the stall and this call got a time in the future. Correct that time
+            // now, because the session's bucket may be due a whole timeout later.
             sessions.forEach(session -> session.limitHeard(latestHeardMillis()));
         }
     }

@@ -304,6 +304,20 @@ class SessionTrackerTest {
         assertThat(expired).containsExactly(1L);
     }
 
+    /** A turn of the replica reads its time once, and may make the server the leader much later. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 150, 500, 60_000})
+    void aTimeFromBeforeTheRestartDelaysNoExpiry(long turnMillis) {
+        tracker.add(1, 3_000, 0);
+        now = turnMillis;
+        tracker.restart(now);
+        tracker.expire(0, expired::add);
+        runTo(turnMillis + 3_000);
+        assertThat(expired).isEmpty();
+        runTo(turnMillis + 3_000 + TICK);
+        assertThat(expired).containsExactly(1L);
+    }
+
     @Test
     void restartingGivesEveryoneAFullTimeoutAndUndoesClosing() {
         tracker.add(1, 300, 0);
