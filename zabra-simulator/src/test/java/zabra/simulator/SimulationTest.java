@@ -54,7 +54,8 @@ class SimulationTest {
     }
 
     /**
-     * A limit delays the requests of a client that is gone, or the leader has no room to propose.
+     * In these seeds a session rightly outlives two timeouts: a limit delays its requests, or the
+     * leader has no room to propose.
      */
     @Tag("slow")
     @ParameterizedTest

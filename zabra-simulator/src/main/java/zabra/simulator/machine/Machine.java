@@ -207,7 +207,7 @@ public final class Machine {
         return server.confirmedMillis();
     }
 
-    /** Only while the server runs. */
+    /** Whether the running server had room to propose during all of the last {@code micros}. */
     boolean hadRoomToProposeFor(long micros) {
         return server.hadRoomToProposeFor(micros);
     }

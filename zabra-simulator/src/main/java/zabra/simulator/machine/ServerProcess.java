@@ -97,7 +97,7 @@ final class ServerProcess {
     private long busyUntilMicros;
     private long timerMicros = Long.MAX_VALUE;
 
-    /** Since when the replica has had room to propose; the largest value while it has none. */
+    /** When the replica last got room to propose; {@code Long.MAX_VALUE} while it has none. */
     private long roomSinceMicros;
 
     /** Recovers; runs when this returns. */

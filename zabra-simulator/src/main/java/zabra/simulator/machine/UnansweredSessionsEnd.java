@@ -17,10 +17,11 @@ import zabra.simulator.world.World;
 /**
  * A session whose client gets no answer ends after two timeouts and a few ticks in which the quorum
  * works, whatever else recurs. That time begins again with each election and each move. It also
- * begins again when a server takes a request of the session, which a limit may have delayed.
+ * begins again when a server takes a request of the session, because a limit can delay a request
+ * until its client has left.
  *
- * <p>The quorum works while it confirms a healthy leader, which has room to propose. The first tick
- * after a fault does not count, because a leader that stood still skips it.
+ * <p>The quorum works while it confirms a healthy leader, and that leader has room to propose. The
+ * first tick after a fault does not count, because a leader that stood still skips it.
  */
 public final class UnansweredSessionsEnd implements Check {
     public static final String RULE = "a session whose client gets no answer ends";
@@ -40,7 +41,7 @@ public final class UnansweredSessionsEnd implements Check {
         /** The longest timeout that a server may have for the session. */
         int timeoutMillis;
 
-        /** The sum over all running servers, at the last look. */
+        /** How many requests of the session the running servers had taken at the last count. */
         long requestsTaken;
 
         long workedMillis;
