@@ -36,8 +36,8 @@ final class Faults {
 
     List<Step> all() {
         return List.of(
-                new Step("kill the leader's machine", () -> kill(List.of(ensemble.leader()))),
-                new Step("kill all machines", () -> kill(ensemble.members())),
+                new Step("kill the leader's machine", this::killLeader),
+                new Step("kill all machines", this::killAll),
                 new Step("freeze the leader", () -> freeze(ensemble.leader())),
                 new Step("freeze a follower", () -> freeze(follower())),
                 new Step(
@@ -58,11 +58,25 @@ final class Faults {
         return ensemble.membersWithLeaderLast().getFirst();
     }
 
-    private void kill(List<Integer> ids) throws Exception {
-        for (int id : ids) {
+    private void killLeader() throws Exception {
+        machines.kill(ensemble.leader());
+        Time.pass(BRIEFLY);
+        machines.startMissing();
+    }
+
+    /**
+     * The backups start after the servers, because all machines share the cores of the test. On two
+     * cores, six programs can need longer for their start than a client waits for its session.
+     */
+    private void killAll() throws Exception {
+        for (int id : ensemble.members()) {
             machines.kill(id);
         }
         Time.pass(BRIEFLY);
+        for (int id : ensemble.members()) {
+            ensemble.start(id);
+        }
+        ensemble.awaitServers();
         machines.startMissing();
     }
 
