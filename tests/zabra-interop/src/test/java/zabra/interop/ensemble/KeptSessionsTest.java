@@ -100,8 +100,11 @@ final class KeptSessionsTest {
 
     @Test
     void aClientThatMustLogInWaitsForTheLinkOfItsServer() throws Exception {
+        // The observer gives up a silent link after ten ticks, and then extends no session. So ten
+        // ticks must last longer than the cut.
         ServerOptions options =
                 Ensemble.quick()
+                        .with("tickTime", "3000")
                         .with("syncLimit", "120")
                         .with("failover.timeoutMs", "4000")
                         .withProperty("zookeeper.enforce.auth.enabled", "true")
