@@ -18,7 +18,8 @@ final class ProductNames {
                     "Zabra e032105", "0.4.0",
                     "Zabra 4bc40b2", "0.5.0",
                     "Zabra 7d51370", "0.6.0",
-                    "Zabra 823f9c5", "0.7.0");
+                    "Zabra 823f9c5", "0.7.0",
+                    "Zabra c9cbf67", "0.8.0");
 
     private ProductNames() {}
 
