@@ -61,7 +61,8 @@ class ReleasedMemberDataTest {
         "e032105, 0",
         "4bc40b2, 0",
         "7d51370, 0",
-        "823f9c5, 0"
+        "823f9c5, 0",
+        "c9cbf67, 0"
     })
     void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
         FileSystemDisk disk = copyData(release);
@@ -84,7 +85,8 @@ class ReleasedMemberDataTest {
         "e032105, 0x200000003",
         "4bc40b2, 0x200000003",
         "7d51370, 0x200000006",
-        "823f9c5, 0x200000003"
+        "823f9c5, 0x200000003",
+        "c9cbf67, 0x200000003"
     })
     void itsBackupIsRestored(String release, long lastZxid) throws Exception {
         FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
@@ -95,7 +97,7 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4bc40b2", "7d51370", "823f9c5"})
+    @ValueSource(strings = {"4bc40b2", "7d51370", "823f9c5", "c9cbf67"})
     void itsRecordOfTheLogShowsALostLog(String release) throws Exception {
         FileSystemDisk disk = copyData(release);
         assertThat(NewestLog.findLoss(disk, disk)).isEmpty();
