@@ -17,11 +17,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.admin.operations.Call;
+import zabra.admin.operations.Operations;
+import zabra.admin.reports.NextFlags;
 import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.json.JsonReader;
+import zabra.tools.connect.LocalTarget;
+import zabra.tools.data.DataLocation;
 
-/** The paths, words and calls between members, as releases 0.4.0 to 0.7.0 answer and send them. */
+/** The paths, words and calls between members, as releases 0.4.0 to 0.8.0 answer and send them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Timeout(120)
@@ -163,6 +168,23 @@ final class ReleasedOperationsTest {
         assertThat(servers.ask(2, "myid").strip()).isEqualTo("{\"id\":2}");
         assertThat(servers.ask(2, "bkupx0000060")).isEqualTo("bkup is only for zabra backup.\n");
         assertFields(JsonReader.read(servers.ask(2, "safe")), FACTS);
+    }
+
+    /** Release 0.8.0 writes this path. A check and its server may be of different releases. */
+    @Test
+    void theNextFlagsKeepTheirPath() throws Exception {
+        String path =
+                "/next-flags/eyJmaWxlcyI6WyIxIl0sInByb3BlcnRpZXMiOlsiYT1iPz8_Il0sInZhcmlhYmxlcyI6"
+                        + "WyJDPWQiXSwidW50cmllZCI6WyItWGUiXX0=";
+        NextFlags flags =
+                new NextFlags(List.of("1"), List.of("a=b???"), List.of("C=d"), List.of("-Xe"));
+        assertThat(Operations.NOTE_FLAGS.with(flags).path()).isEqualTo(path);
+        assertThat(Operations.NOTE_FLAGS.arguments().read(Call.parse(false, path).arguments()))
+                .isEqualTo(flags);
+
+        LocalTarget local = LocalTarget.of(new DataLocation(servers.file(1), null));
+        String request = "zabra {\"server\":1,\"delete\":false,\"path\":\"" + path + "\"}\n";
+        assertThat(local.ask(request).strip()).isEqualTo("{\"value\":{}}");
     }
 
     @Test
