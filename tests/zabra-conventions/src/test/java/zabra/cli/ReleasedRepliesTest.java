@@ -39,7 +39,11 @@ final class ReleasedRepliesTest {
     static Stream<String> released() throws IOException, URISyntaxException {
         List<String> lines = new ArrayList<>();
         for (String name :
-                List.of("replies-4bc40b2.txt", "replies-7d51370.txt", "replies-823f9c5.txt")) {
+                List.of(
+                        "replies-4bc40b2.txt",
+                        "replies-7d51370.txt",
+                        "replies-823f9c5.txt",
+                        "replies-c9cbf67.txt")) {
             Path file = Path.of(ReleasedRepliesTest.class.getResource(name).toURI());
             lines.addAll(Files.readAllLines(file));
         }

@@ -52,14 +52,14 @@ final class DocumentsTest {
             internals/bounds internals/recovery-rules internals/releasing internals/scenarios
             internals/simulation internals/storage internals/zab kubernetes limits load
             load#administrators logins#users-with-passwords machine#the-aot-cache members
-            members#without-reconfiguration metrics migration monitoring operations
-            operations#a-lost-log operations#damaged-files operations#restart-all-servers
-            operations#saved-copies recovery recovery#a-lost-log recovery#access-rules
-            recovery#damaged-files recovery#go-back recovery#saved-copies
-            recovery#the-quorum-is-lost-for-good reload reload#users-and-passwords rights
-            rights#administrators s3 security security#replace-the-authority
-            security#who-may-do-what semantics shell status status#who-may-ask testing upgrading
-            zab
+            members#without-reconfiguration metrics migration migration#out-of-hbase-nifi-or-solr
+            monitoring operations operations#a-lost-log operations#damaged-files
+            operations#restart-all-servers operations#saved-copies recovery recovery#a-lost-log
+            recovery#a-server-was-left-out recovery#access-rules recovery#damaged-files
+            recovery#go-back recovery#saved-copies recovery#the-quorum-is-lost-for-good reload
+            reload#users-and-passwords rights rights#administrators s3 security
+            security#replace-the-authority security#who-may-do-what semantics shell status
+            status#who-may-ask testing upgrading zab
             """;
 
     private final Repository repository = Repository.ofWorkingDirectory();
