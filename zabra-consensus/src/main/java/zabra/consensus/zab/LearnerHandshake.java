@@ -37,8 +37,8 @@ final class LearnerHandshake {
                 promise(learner, ack);
             }
             case SYNCHRONIZING -> onSynchronizing(learner, message);
-            case INTRODUCED, PROMISED, LOCATING, SYNCHRONIZED, SERVING ->
-                    throw learner.unexpected(message);
+            case SYNCHRONIZED -> passEarlyAck(learner, message);
+            case INTRODUCED, PROMISED, LOCATING, SERVING -> throw learner.unexpected(message);
         }
     }
 
@@ -114,8 +114,20 @@ final class LearnerHandshake {
             learner.enter(LearnerState.Stage.SYNCHRONIZED, member.now());
             leading.synchronizedLearner(learner);
         } else {
-            // Any other acknowledgement here would come from a server that answers out of order.
+            passEarlyAck(learner, message);
+        }
+    }
+
+    /**
+     * Takes the acknowledgement of a transaction before UPTODATE as a sign of life, and refuses any
+     * other message. Many ZooKeepers acknowledge each transaction of the history on another thread.
+     * Such an acknowledgement counts for no quorum, because the learner may not have stored the
+     * epoch yet.
+     */
+    private void passEarlyAck(LearnerState learner, QuorumMessage message) throws Breach {
+        if (!(message instanceof Ack(long zxid)) || zxid > learner.sent()) {
             throw learner.unexpected(message);
         }
+        leading.progress(learner.link());
     }
 }

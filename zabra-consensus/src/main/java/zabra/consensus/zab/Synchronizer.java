@@ -125,7 +125,7 @@ final class Synchronizer {
                 // The state must not be older than the history. Until the rest arrives, the
                 // learner's disk would lack committed transactions that it had before.
                 history.applyUpTo(committed);
-                sendAfter(learner, member.effects().sendSnapshot(link), committed);
+                sendCommitted(link, member.effects().sendSnapshot(link), committed);
             }
             case SyncPlan.Locate _ -> throw new IllegalStateException("nothing to send yet");
         }
@@ -133,33 +133,43 @@ final class Synchronizer {
         // A change that is proposed later comes as a proposal.
         Membership announced = established ? memberships.current() : memberships.latest();
         link.send(new NewLeader(epoch, announced.text()));
+        long sent = learner.isFollower() ? sendOpenProposals(link, committed) : committed;
+        learner.synchronizing(committed, sent, member.now());
+        broadcast.add(learner);
+    }
+
+    /**
+     * Sends the proposals that are not committed yet, and returns the last zxid that the follower
+     * was sent. These proposals follow NEWLEADER, because many ZooKeepers forget an earlier open
+     * proposal, and fail when its commit arrives.
+     */
+    private long sendOpenProposals(Link link, long committed) {
+        Window window = history.window();
+        long sent = committed;
+        for (int i = window.countUpTo(committed); i < window.size(); i++) {
+            link.send(window.get(i));
+            sent = window.get(i).zxid();
+        }
+        return sent;
     }
 
     private void sendDifference(LearnerState learner, long after, long committed) {
         if (learner.hasHeartbeats()) {
             history.window().checksum(after).ifPresent(learner.link()::send);
         }
-        sendAfter(learner, after, committed);
+        sendCommitted(learner.link(), after, committed);
         member.effects().historySent();
     }
 
-    private void sendAfter(LearnerState learner, long after, long committed) {
-        Link link = learner.link();
+    private void sendCommitted(Link link, long after, long committed) {
         Window window = history.window();
         if (after < window.floor()) {
             link.sendHistory(after, window.floor());
         }
         int from = window.countUpTo(after);
-        int settled = Math.max(from, window.countUpTo(committed));
-        if (from < settled) {
-            link.sendHistory(window.list(from, settled));
+        int end = window.countUpTo(committed);
+        if (from < end) {
+            link.sendHistory(window.list(from, end));
         }
-        long sent = committed;
-        for (int i = settled; i < window.size() && learner.isFollower(); i++) {
-            link.send(window.get(i));
-            sent = window.get(i).zxid();
-        }
-        learner.synchronizing(committed, sent, member.now());
-        broadcast.add(learner);
     }
 }

@@ -121,7 +121,44 @@ final class LeadingTest {
         leader.zab.onCurrentEpochStored(2);
         leader.asked();
         first.says(new Ack(z(1, 2)));
-        assertThat(leader.asked()).containsExactly("link1 close");
+        assertThat(leader.asked()).isEmpty();
+        first.says(new Ack(z(2, 0)));
+        assertThat(leader.asked()).containsExactly("serve 3 in 2", "link1 UPTODATE");
+    }
+
+    @Test
+    void keepsAFollowerThatAcknowledgesTheHistoryBeforeUpToDate() {
+        gather(false);
+        first.says(new AckEpoch(z(1, 2), 1));
+        leader.asked();
+        first.says(new Ack(z(2, 0)), new Ack(z(1, 2)));
+        assertThat(leader.asked()).isEmpty();
+        leader.zab.onCurrentEpochStored(2);
+        assertThat(leader.asked()).containsExactly("serve 3 in 2", "link1 UPTODATE");
+    }
+
+    @Test
+    void anEarlyAcknowledgementCountsForNoQuorum() {
+        establish(false);
+        propose();
+        leader.zab.durable(z(2, 1));
+        RecordedLink second = join(2, z(1, 2));
+        leader.asked();
+        second.says(new Ack(z(2, 1)));
+        assertThat(leader.asked()).isEmpty();
+        second.says(new Ack(z(2, 0)));
+        assertThat(leader.asked()).containsExactly("link2 UPTODATE");
+        second.says(new Ack(z(2, 1)));
+        assertThat(leader.asked()).endsWith("deliver 0x200000001");
+    }
+
+    @Test
+    void dropsAJoiningFollowerThatAcknowledgesWhatItWasNotSent() {
+        establish(false);
+        RecordedLink second = join(2, z(1, 2));
+        leader.asked();
+        second.says(new Ack(z(2, 1)));
+        assertThat(leader.asked()).containsExactly("link2 close");
     }
 
     @Test
@@ -219,8 +256,8 @@ final class LeadingTest {
                         "link2 DIFF 0x200000001",
                         "link2 PROPOSAL 0x200000001",
                         "link2 COMMIT 0x200000001",
-                        "link2 PROPOSAL 0x200000002",
-                        "link2 NEWLEADER 2");
+                        "link2 NEWLEADER 2",
+                        "link2 PROPOSAL 0x200000002");
         join(4, z(2, 1));
         propose();
         leader.zab.durable(z(2, 3));
