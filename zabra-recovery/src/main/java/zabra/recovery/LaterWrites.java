@@ -2,7 +2,6 @@ package zabra.recovery;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -69,18 +68,30 @@ public record LaterWrites(
         files.snapshots().forEach(snapshot -> unlogged.add(snapshot.zxid()));
         boolean isSnapshot = unlogged.contains(after);
         unlogged.removeIf(zxid -> zxid <= after);
-        List<DataFile> logs = files.logs();
         LaterWrites found = NONE;
-        for (int i = 0; i < logs.size(); i++) {
-            if (i + 1 == logs.size() || logs.get(i + 1).zxid() > after) {
-                found = found.with(files.logDisk(), logs.get(i).name(), after, unlogged);
-            }
+        for (DataFile log : files.logsFrom(after)) {
+            found = found.with(files.logDisk(), log.name(), after, unlogged);
         }
         // Otherwise the logs are purged, or they are of another history.
-        boolean continues = found.count() == 0 || isSnapshot || timeIn(files, after).isPresent();
+        boolean continues =
+                found.count() == 0
+                        || ((isSnapshot || timeIn(files, after).isPresent())
+                                && isOneHistory(files, after));
         return continues && unlogged.isEmpty() && !files.hasReceivedState()
                 ? found
                 : found.incomplete();
+    }
+
+    /** False if the log has a gap, or two different transactions with one zxid. */
+    private static boolean isOneHistory(StoredHistory files, long after) throws IOException {
+        try (LogCursor cursor = files.after(after)) {
+            while (cursor.next()) {
+                // The cursor checks each transaction.
+            }
+            return true;
+        } catch (StorageException e) {
+            return false;
+        }
     }
 
     private LaterWrites with(Disk disk, String log, long after, Set<Long> unlogged) {
@@ -95,7 +106,8 @@ public record LaterWrites(
                 if (records.isIntact()) {
                     LoggedTxn txn = LoggedTxn.read(new JuteReader(records.payload()));
                     unlogged.remove(txn.zxid());
-                    found = txn.zxid() > after ? found.with(txn) : found;
+                    // A repeated transaction counts once.
+                    found = txn.zxid() > Math.max(after, found.lastZxid) ? found.with(txn) : found;
                 } else {
                     found = found.incomplete();
                 }

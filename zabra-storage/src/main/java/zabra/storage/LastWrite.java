@@ -30,6 +30,8 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
             last = ofLog(logs, log.name());
             damaged |= needed && last.damaged;
             if (last.zxid > 0) {
+                last = inOverlappingLogs(logs, log, last);
+                damaged |= last.damaged && last.zxid > snapshotZxid;
                 break;
             }
             // Damage in older files does not matter if the snapshot has all their transactions.
@@ -43,15 +45,30 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
                 : Optional.empty();
     }
 
+    /** Returns a later write of an earlier file, if there is one. */
+    private static LastWrite inOverlappingLogs(Disk logs, StorageNames.Named newest, LastWrite last)
+            throws IOException {
+        LastWrite latest = last;
+        for (StorageNames.Named log : OverlappingLogs.from(logs, newest.zxid())) {
+            if (log.zxid() < newest.zxid()) {
+                LastWrite other = ofLog(logs, log.name());
+                latest = other.zxid > latest.zxid ? other : latest;
+            }
+        }
+        return latest;
+    }
+
     private static LastWrite ofLog(Disk logs, String name) {
         long zxid = 0;
         long time = 0;
         try (TxnLogReader reader = new TxnLogReader(logs, name)) {
             while (reader.next()) {
-                zxid = reader.zxid();
-                time =
-                        LogFormat.getLong(
-                                reader.array(), reader.offset() + LogCursor.TIME_IN_PAYLOAD);
+                if (reader.zxid() > zxid) {
+                    zxid = reader.zxid();
+                    time =
+                            LogFormat.getLong(
+                                    reader.array(), reader.offset() + LogCursor.TIME_IN_PAYLOAD);
+                }
             }
             return new LastWrite(zxid, time, reader.liveTail().kind() == LogTail.Kind.DAMAGED);
         } catch (IOException | StorageException e) {

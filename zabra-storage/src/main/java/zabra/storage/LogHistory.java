@@ -16,6 +16,9 @@ import zabra.protocol.Zxid;
  * a higher epoch. The records of a file may only end early if the next file continues with the very
  * next zxid, or if an interrupted write explains it. A new epoch only follows if no snapshot shows
  * that there was something in between.
+ *
+ * <p>ZooKeeper may have logged a transaction several times. Only the first copy is handed out. A
+ * later copy with other content is damage.
  */
 final class LogHistory implements Closeable {
     private static final int REMAINS_SEARCHED = 2 << 20;
@@ -30,6 +33,11 @@ final class LogHistory implements Closeable {
 
     /** Files whose records ended, and that nothing has explained yet; their readers are open. */
     private final List<TxnLogReader> ended = new ArrayList<>();
+
+    private final FirstCopies firstCopies = new FirstCopies(this::open);
+
+    /** The index of the first file that is read; 0 once the earlier files have been searched. */
+    private int firstFile;
 
     private int nextFile;
     private TxnLogReader reader;
@@ -61,6 +69,7 @@ final class LogHistory implements Closeable {
             // A write that a crash interrupted left it: the last record before is in an older one.
             nextFile--;
         }
+        firstFile = nextFile;
     }
 
     private boolean isWithoutRecords(String name) throws IOException {
@@ -95,6 +104,10 @@ final class LogHistory implements Closeable {
     public boolean next() throws IOException {
         while (true) {
             if (reader == null && !openNext()) {
+                // A reader with a start position polls for new records, and must stay cheap.
+                if (startFile.isEmpty() && goBackToOverlappingFile()) {
+                    continue;
+                }
                 return false;
             }
             if (!reader.next()) {
@@ -105,17 +118,64 @@ final class LogHistory implements Closeable {
             long zxid = reader.zxid();
             if (zxid <= after && !started) {
                 // Passed over: the snapshot holds it. What ended before cannot hide more than that.
-                lastPassed = zxid;
+                if (zxid > lastPassed) {
+                    firstCopies.note(reader);
+                    lastPassed = zxid;
+                }
+                continue;
+            }
+            if (zxid <= previous) {
+                checkRepeat(zxid);
+                continue;
+            }
+            long before = started || !findsBase ? previous : lastPassed;
+            if (zxid != before + 1 && goBackToOverlappingFile()) {
                 continue;
             }
             if (!started && findsBase) {
                 findBase();
             }
             checkFollows(zxid);
+            firstCopies.note(reader);
             started = true;
             previous = zxid;
             return true;
         }
+    }
+
+    private void checkRepeat(long zxid) throws IOException {
+        FirstCopies.Comparison comparison = firstCopies.compare(reader);
+        // The first copy of a transaction that the snapshot has may be in an older file.
+        boolean isInSnapshot = comparison == FirstCopies.Comparison.NO_COPY && zxid <= after;
+        if (comparison == FirstCopies.Comparison.SAME || isInSnapshot) {
+            return;
+        }
+        String problem =
+                comparison == FirstCopies.Comparison.DIFFERENT
+                        ? " is in the log twice, with different content"
+                        : " does not follow " + Zxid.toString(previous) + ": out of order";
+        throw new StorageException(
+                        describePosition() + ": transaction " + Zxid.toString(zxid) + problem)
+                .withAdvice();
+    }
+
+    /**
+     * Continues in an earlier file, if that file has transactions that were not read yet. Returns
+     * whether there is such a file. This search reads whole files, so it waits until the next
+     * counter is missing.
+     */
+    private boolean goBackToOverlappingFile() throws IOException {
+        int byName = firstFile;
+        firstFile = 0;
+        int needed =
+                OverlappingLogs.firstNeeded(disk, files, byName, started ? previous : lastPassed);
+        if (needed == byName) {
+            return false;
+        }
+        closeReaders();
+        nextFile = needed;
+        unfinished = null;
+        return true;
     }
 
     /** Skips the records of this file that come before the offset. Call it before {@link #next}. */
@@ -198,9 +258,7 @@ final class LogHistory implements Closeable {
                                     + Zxid.toString(zxid)
                                     + " does not follow "
                                     + Zxid.toString(previous)
-                                    + (zxid > previous
-                                            ? ": the transactions between them are missing"
-                                            : ": out of order")
+                                    + ": the transactions between them are missing"
                                     + ends)
                     .withAdvice();
         }
@@ -404,7 +462,7 @@ final class LogHistory implements Closeable {
         return base;
     }
 
-    /** The last transaction that was read but is not after the given zxid; -1 for none. */
+    /** The greatest transaction that was read but is not after the given zxid; -1 for none. */
     long lastPassed() {
         return lastPassed;
     }
@@ -435,12 +493,17 @@ final class LogHistory implements Closeable {
         ended.clear();
     }
 
-    @Override
-    public void close() throws IOException {
+    private void closeReaders() throws IOException {
         closeEnded();
         if (reader != null) {
             reader.close();
             reader = null;
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        closeReaders();
+        firstCopies.close();
     }
 }

@@ -537,16 +537,11 @@ public final class Snapshots {
 
     /** Logs whose records all lie at or before {@code zxid}: not the one that may go beyond it. */
     private List<String> logsBefore(long zxid) throws IOException {
-        List<StorageNames.Named> files = StorageNames.logs(logs);
-        int spanning = -1;
-        for (int i = 0; i < files.size() && files.get(i).zxid() <= zxid; i++) {
-            spanning = i;
-        }
-        List<String> old = new ArrayList<>();
-        for (int i = 0; i < spanning; i++) {
-            old.add(files.get(i).name());
-        }
-        return old;
+        List<StorageNames.Named> needed = OverlappingLogs.from(logs, zxid);
+        return StorageNames.logs(logs).stream()
+                .filter(file -> !needed.isEmpty() && file.zxid() < needed.getFirst().zxid())
+                .map(StorageNames.Named::name)
+                .toList();
     }
 
     private static int delete(Disk disk, List<String> names) throws IOException {

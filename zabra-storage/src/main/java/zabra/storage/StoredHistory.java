@@ -24,6 +24,11 @@ public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
         return files(StorageNames.logs(logDisk));
     }
 
+    /** The files that may have this zxid or a later one, the oldest first. */
+    public List<DataFile> logsFrom(long zxid) throws IOException {
+        return files(OverlappingLogs.from(logDisk, zxid));
+    }
+
     private static List<DataFile> files(List<StorageNames.Named> names) {
         return names.stream().map(file -> new DataFile(file.name(), file.zxid())).toList();
     }

@@ -51,7 +51,7 @@ public final class TxnLog implements Closeable {
     private final TxnLogOptions options;
     private final Optional<LogStart.Listener> listener;
     private final Adler32 adler = new Adler32();
-    private final RecordPositions positions = new RecordPositions();
+    private final RecordPositions positions = new RecordPositions(1 << 20, 4_096);
 
     private byte[] buffer = new byte[BUFFER_START];
     private int buffered;
