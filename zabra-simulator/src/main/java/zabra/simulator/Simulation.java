@@ -2,6 +2,7 @@ package zabra.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.simulator.application.Applications;
@@ -101,20 +102,16 @@ public final class Simulation {
                         && !options.damagesFiles()
                         && !(options.hasOperator() || options.runsCanary());
         int spare = changes ? shape.between(1, 3) : 0;
-        List<Member> candidates = new ArrayList<>();
-        List<String> names = new ArrayList<>();
-        for (int sid = 1; sid <= servers + spare; sid++) {
-            names.add("s" + sid);
-            if (changes) {
-                candidates.add(Ensembles.candidate(sid));
-            }
-        }
-        // In some seeds, this server behaves like an older release.
+        List<Integer> sids = IntStream.rangeClosed(1, servers + spare).boxed().toList();
+        List<String> names = sids.stream().map(sid -> "s" + sid).toList();
+        List<Member> candidates =
+                changes ? sids.stream().map(Ensembles::candidate).toList() : List.of();
+        // In some seeds, this server behaves like an older release, or like an old ZooKeeper.
         int older = dice.named("older").between(1, 8 * servers);
         boolean fast = servers > 1 && wanted.failoverMillis() > 0 && older > names.size();
         machineOptions = wanted.withTiming(fast);
         checks = checks(dice, membership, names, fast);
-        for (int sid = 1; sid <= servers + spare; sid++) {
+        for (int sid : sids) {
             Membership known =
                     sid <= servers
                             ? membership
@@ -123,6 +120,7 @@ public final class Simulation {
             MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
+        addZooKeeperInSomeSeeds(dice.named("zookeeper"), older);
         slowReadsInSomeSeeds(dice.named("files"));
         pauses =
                 Pauses.areChosen(options, machineOptions) && !changes
@@ -187,6 +185,12 @@ public final class Simulation {
             made.judgeNothing();
         }
         return made;
+    }
+
+    private void addZooKeeperInSomeSeeds(Dice dice, int older) {
+        if (older <= machines.size() && dice.oneIn(2)) {
+            machines.get(older - 1).joinLikeOldZooKeeper();
+        }
     }
 
     private void slowReadsInSomeSeeds(Dice dice) {

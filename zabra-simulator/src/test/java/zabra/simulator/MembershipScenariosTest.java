@@ -1,12 +1,11 @@
 package zabra.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.simulator.ScriptedEnsemble.voters;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -20,7 +19,6 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.Txn;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
-import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 import zabra.storage.EpochFiles;
 import zabra.storage.MembershipFiles;
@@ -172,13 +170,6 @@ final class MembershipScenariosTest {
         ensemble.run(200);
         assertThat(ensemble.sent(QuorumMessage.Proposal.class).getLast().decoded().txn())
                 .isNotInstanceOf(Txn.Failed.class);
-    }
-
-    private String voters(Machine... members) {
-        return Stream.of(members)
-                .map(member -> ensemble.machines().indexOf(member) + 1)
-                .map(sid -> "server." + sid + "=" + Ensembles.candidate(sid))
-                .collect(Collectors.joining(","));
     }
 
     private void assertWritable() {

@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.RareBranch;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.Tuning;
@@ -148,6 +151,13 @@ class ScriptedEnsemble extends TamperedLinks {
 
     Map<RareBranch, Long> branches() {
         return servers.checks().branches();
+    }
+
+    /** The text of a change that makes these servers the voters. */
+    static String voters(Machine... members) {
+        return Stream.of(members)
+                .map(member -> "server." + member.sid() + "=" + Ensembles.candidate(member.sid()))
+                .collect(Collectors.joining(","));
     }
 
     /** Nothing passes between these two. */

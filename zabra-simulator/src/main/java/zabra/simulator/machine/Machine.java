@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +74,7 @@ public final class Machine {
 
     private boolean mayBeginEmpty = true;
     private LiveSettings live;
+    private Optional<OldZooKeeper> oldZooKeeper = Optional.empty();
 
     /** The disks that {@link #loseDisk} has taken; null for none. */
     private MachineFiles lostFiles;
@@ -553,6 +555,15 @@ public final class Machine {
     public void hangDisk(long micros) {
         trace.line(name, "has a disk that hangs for " + micros + " µs");
         logDrive.hang(micros);
+    }
+
+    /** From now on the server joins its leaders like an {@link OldZooKeeper}. */
+    public void joinLikeOldZooKeeper() {
+        oldZooKeeper = Optional.of(new OldZooKeeper(this, dice.named("zookeeper")));
+    }
+
+    Optional<OldZooKeeper> oldZooKeeper() {
+        return oldZooKeeper;
     }
 
     /** A truncation, a saved copy or a reload takes so long for each byte that it reads. */

@@ -9,6 +9,7 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.ensemble.PeerLink;
 import zabra.peer.network.ConnectionLog;
 import zabra.peer.network.Dialer;
 import zabra.peer.network.LinkEncoder;
@@ -209,6 +210,11 @@ final class SimulatedConnections {
         @Override
         public void warn(String message) {
             machine.trace(message);
+        }
+
+        @Override
+        public void received(PeerLink link, QuorumMessage message) {
+            machine.oldZooKeeper().ifPresent(zooKeeper -> zooKeeper.receives(message));
         }
     }
 }

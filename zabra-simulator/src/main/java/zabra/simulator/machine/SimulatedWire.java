@@ -58,13 +58,19 @@ final class SimulatedWire implements Wire, Network.Receiver {
 
     @Override
     public void write(Piece piece) {
-        write(((MessagePiece) piece).message(), ((MessagePiece) piece).bytes());
+        MessagePiece own = (MessagePiece) piece;
+        machine.oldZooKeeper()
+                .map(zooKeeper -> zooKeeper.sends(this, own.message()))
+                .ifPresentOrElse(
+                        messages -> messages.forEach(each -> transmit(new MessagePiece(each))),
+                        () -> transmit(own));
     }
 
-    private void write(QuorumMessage message, byte[] bytes) {
+    private void transmit(MessagePiece piece) {
+        QuorumMessage message = piece.message();
         machine.checks().sent(machine.name(), socket.remoteHost(), socket.connection(), message);
         machine.traceLazily(() -> text(message) + " to " + socket.remoteHost());
-        socket.send(bytes);
+        socket.send(piece.bytes());
     }
 
     /** A part of a state. */
