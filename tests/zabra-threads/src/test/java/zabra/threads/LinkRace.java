@@ -53,7 +53,7 @@ final class LinkRace implements Race, Loop {
     private void accept() {
         StrangerOptions strangers = new StrangerOptions(1, 1_000);
         long unreadBytesMax = (long) UNREAD_MESSAGES_MAX * message.position();
-        LinkOptions links = new LinkOptions(1, 1_000, 1_000, 1_000, unreadBytesMax);
+        LinkOptions links = new LinkOptions(1, 1_000, 1_000, 1_000, unreadBytesMax, 1_000);
         ConnectionLog log = fake(ConnectionLog.class, (_, _) -> null);
         ServerConnections connections =
                 new ServerConnections(

@@ -39,6 +39,12 @@ public record QuorumOptions(
                         new StrangerOptions(64, silenceMillis),
                         new StrangerOptions(64, silenceMillis),
                         new ElectionOptions(false, 5000, silenceMillis, 100, 3000, 64),
-                        new LinkOptions(1024, messageBytesMax, 64L << 20, 256L << 20, 8L << 20)));
+                        new LinkOptions(
+                                1024,
+                                messageBytesMax,
+                                64L << 20,
+                                256L << 20,
+                                8L << 20,
+                                silenceMillis)));
     }
 }

@@ -81,7 +81,8 @@ final class TestEnsemble implements AutoCloseable {
                         new StrangerOptions(strangersMax, introductionMillis),
                         new StrangerOptions(strangersMax, introductionMillis),
                         new ElectionOptions(false, callBackMillis, silenceMillis, 1, 10, 4),
-                        new LinkOptions(16, 1 << 20, queuedMax, syncQueuedMax, 1 << 20)));
+                        new LinkOptions(
+                                16, 1 << 20, queuedMax, syncQueuedMax, 1 << 20, silenceMillis)));
     }
 
     /** Listens on all addresses of the machine. */

@@ -3,6 +3,7 @@ package zabra.peer.network;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,7 @@ import zabra.protocol.quorum.QuorumDecoder;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Snap;
+import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.tree.DataTree;
 
 /**
@@ -105,6 +107,10 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         return dialed || port.connections().gate().admits(learner, wire.remoteHost());
     }
 
+    private boolean isFromMember() {
+        return port.connections().membership().members().containsKey(learner);
+    }
+
     boolean isFrom(LongPredicate learners) {
         return !dialed && learners.test(learner);
     }
@@ -135,6 +141,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     /** Writes what the replica has queued in a turn. */
     void write(List<Object> queued, LinkEncoder encoder) {
         heartbeats.sent(queued);
+        if (output.backlog().isJoining() && queued.stream().anyMatch(UpToDate.class::isInstance)) {
+            output.backlog().upToDate();
+        }
         send(queued, encoder);
     }
 
@@ -179,7 +188,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         if (end.isClosed()) {
             return;
         }
-        if (!acceptsLong && port.connections().membership().members().containsKey(learner)) {
+        if (!acceptsLong && isFromMember()) {
             acceptLongMessages();
         }
         try {
@@ -247,19 +256,16 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         List<QuorumMessage> all = messages;
         messages = new ArrayList<>();
         if (!announced) {
-            learner =
-                    switch (all.getFirst()) {
-                        case QuorumMessage.FollowerInfo(_, LearnerInfo info) when info.hasSid() ->
-                                info.sid();
-                        case QuorumMessage.ObserverInfo(_, LearnerInfo info) when info.hasSid() ->
-                                info.sid();
-                        default -> -1;
-                    };
+            Optional<LearnerInfo> info = introduction(all.getFirst()).filter(LearnerInfo::hasSid);
+            learner = info.map(LearnerInfo::sid).orElse(-1L);
             if (!port.introduced(this)) {
                 wire.close();
                 return;
             }
             announced = true;
+            if (info.filter(each -> !each.ranges()).isPresent() && isFromMember()) {
+                output.backlog().begin();
+            }
         }
         long bytes = messageBytes;
         messageBytes = 0;
@@ -272,6 +278,14 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
             }
             port.inbox().messages(end, all);
         }
+    }
+
+    private static Optional<LearnerInfo> introduction(QuorumMessage first) {
+        return switch (first) {
+            case QuorumMessage.FollowerInfo(_, LearnerInfo info) -> Optional.of(info);
+            case QuorumMessage.ObserverInfo(_, LearnerInfo info) -> Optional.of(info);
+            default -> Optional.empty();
+        };
     }
 
     /** The replica has processed the oldest list. Replica thread. */

@@ -33,6 +33,7 @@ final class LinkOutput implements SyncThreads.Progress {
     private final LinkStats stats;
     private final Runnable moved;
     private final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
+    private final JoinBacklog backlog;
     private long queuedBytes;
     private long turnBytes;
     private boolean transferring;
@@ -63,6 +64,11 @@ final class LinkOutput implements SyncThreads.Progress {
         this.options = options;
         this.stats = stats;
         this.moved = moved;
+        backlog = new JoinBacklog(options);
+    }
+
+    JoinBacklog backlog() {
+        return backlog;
     }
 
     /**
@@ -83,7 +89,8 @@ final class LinkOutput implements SyncThreads.Progress {
         if (syncing && !transferring && pending <= options.queuedBytesMax()) {
             syncing = queue.stream().anyMatch(item -> item instanceof Transfer);
         }
-        return pending <= (syncing ? options.syncQueuedBytesMax() : options.queuedBytesMax());
+        boolean hasMoreRoom = syncing || backlog.isJoining();
+        return pending <= (hasMoreRoom ? options.syncQueuedBytesMax() : options.queuedBytesMax());
     }
 
     /** Writes what the wire accepts. */
@@ -118,7 +125,9 @@ final class LinkOutput implements SyncThreads.Progress {
         if (wrote && queuedBytes > 0) {
             progressAt = loop.nanos();
         }
-        if (congested) {
+        if (backlog.isJoining()) {
+            backlog.update(queuedBytes, loop.nanos());
+        } else if (congested) {
             congested = queuedBytes > options.queuedBytesMax() / 4;
         } else if (queuedBytes > options.queuedBytesMax() / 2) {
             congestedAt = loop.nanos();
@@ -131,8 +140,11 @@ final class LinkOutput implements SyncThreads.Progress {
         pump();
     }
 
-    /** Whether half of the limit waits for a server that is likely to catch up. Any thread. */
+    /** Whether writes should wait for a server that is likely to catch up. Any thread. */
     boolean isCongested() {
+        if (backlog.isJoining()) {
+            return backlog.isTooLarge(stats.queuedBytes(), loop.nanos());
+        }
         return congested
                 && loop.nanos() - congestedAt < CONGESTED_NANOS_MAX
                 && loop.nanos() - progressAt < STALLED_NANOS;

@@ -10,6 +10,7 @@ record FakeWire(
         String name,
         Optional<String> whyClosed,
         boolean[] closed,
+        boolean[] full,
         Receiver[] receiver,
         List<byte[]> output)
         implements Wire {
@@ -18,13 +19,18 @@ record FakeWire(
     }
 
     FakeWire(String name, Optional<String> whyClosed) {
-        this(name, whyClosed, new boolean[1], new Receiver[1], new ArrayList<>());
+        this(name, whyClosed, new boolean[1], new boolean[1], new Receiver[1], new ArrayList<>());
     }
 
     /** The other end closes it. */
     void end() {
         closed[0] = true;
         receiver[0].closed();
+    }
+
+    /** A full wire takes no output. */
+    void setFull(boolean isFull) {
+        full[0] = isFull;
     }
 
     @Override
@@ -47,7 +53,7 @@ record FakeWire(
 
     @Override
     public boolean isWritable() {
-        return true;
+        return !full[0];
     }
 
     @Override

@@ -14,14 +14,9 @@ final class LinkOutputTest {
                     new FakeWire("learner"),
                     loop,
                     null,
-                    new LinkOptions(1, 1 << 20, 64 << 20, 64 << 20, 1 << 20),
+                    new LinkOptions(1, 1 << 20, 64 << 20, 64 << 20, 1 << 20, 1_000),
                     stats,
                     () -> {});
-
-    private record Bytes(long length) implements Piece {
-        @Override
-        public void release() {}
-    }
 
     @Test
     void muchOutputLeavesInSeveralTurnsOfTheLoop() {

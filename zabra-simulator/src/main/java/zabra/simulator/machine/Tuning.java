@@ -129,6 +129,7 @@ public record Tuning(
                         4 << 20,
                         transfers.queuedBytesMax,
                         4 * transfers.queuedBytesMax,
-                        transfers.unreadBytesMax));
+                        transfers.unreadBytesMax,
+                        tickMillis * timers.initLimit));
     }
 }

@@ -266,7 +266,10 @@ public final class EnsembleMember {
                                 links.messageBytesMax(),
                                 memory.linkBytesMax(),
                                 Math.min(links.syncQueuedBytesMax(), memory.directBytes() / 4),
-                                Math.min(links.unreadBytesMax(), memory.linkInputBytesMax()))));
+                                Math.min(links.unreadBytesMax(), memory.linkInputBytesMax()),
+                                saturated(
+                                        (long) config.sessions().tickMillis()
+                                                * member.initLimit()))));
     }
 
     private static int saturated(long value) {
