@@ -23,6 +23,11 @@ public final class NewestChange extends DelegatingVisitor {
         super.znode(znode);
     }
 
+    /** Whether no transaction has changed a znode. */
+    public boolean isUnchanged() {
+        return zxid == 0;
+    }
+
     public long zxid(SnapshotReader.Summary summary) {
         return Math.max(zxid, Math.max(summary.lastZxid(), summary.digestZxid()));
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import zabra.json.JsonObject;
 import zabra.peer.access.TreeRules;
+import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.storage.LogCursor;
 import zabra.storage.SnapshotReader;
@@ -104,7 +105,8 @@ public record Verification(
     private static Verification check(Source source, History history, Consumer<String> progress)
             throws IOException {
         List<String> problems = new ArrayList<>(source.damagedRecords(history));
-        NavigableMap<Long, Long> intact = readSnapshots(history, problems, progress);
+        Set<Long> emptyStarts = new HashSet<>();
+        NavigableMap<Long, Long> intact = readSnapshots(history, emptyStarts, problems, progress);
         AtomicLong count = new AtomicLong();
         AtomicLong reached = new AtomicLong();
         Replay replay = new Replay(false, progress, _ -> {});
@@ -124,9 +126,13 @@ public record Verification(
                         return true;
                     },
                     gap -> {
-                        problems.add(gap.getMessage());
-                        intact.headMap(reached.get(), true).clear();
                         Long next = snapshots.higher(reached.get());
+                        if (reached.get() > 0
+                                || gap.kind() != StorageException.Kind.MISSING
+                                || !emptyStarts.contains(next)) {
+                            problems.add(gap.getMessage());
+                        }
+                        intact.headMap(reached.get(), true).clear();
                         reached.set(next == null ? reached.get() : next);
                     });
             Point last = history.find(Moment.END).orElseThrow();
@@ -158,9 +164,18 @@ public record Verification(
         }
     }
 
-    /** The zxid of each intact snapshot, and the last transaction that shows in it. */
+    /**
+     * The zxid of each intact snapshot, and the last transaction that shows in it.
+     *
+     * @param emptyStarts gets the snapshots of an empty tree at the start of an epoch. A new
+     *     ensemble of ZooKeeper writes such a snapshot, although no transaction precedes it
+     */
     private static NavigableMap<Long, Long> readSnapshots(
-            History history, List<String> problems, Consumer<String> progress) throws IOException {
+            History history,
+            Set<Long> emptyStarts,
+            List<String> problems,
+            Consumer<String> progress)
+            throws IOException {
         NavigableMap<Long, Long> intact = new TreeMap<>();
         for (StoredHistory.DataFile snapshot : history.files().snapshots()) {
             progress.accept("Reading " + snapshot.name());
@@ -171,6 +186,9 @@ public record Verification(
                         newest.zxid(
                                 SnapshotReader.read(
                                         history.files().snapshotDisk(), snapshot.name(), newest)));
+                if (Zxid.counter(snapshot.zxid()) == 0 && newest.isUnchanged()) {
+                    emptyStarts.add(snapshot.zxid());
+                }
             } catch (StorageException e) {
                 problems.add(e.getMessage());
             }

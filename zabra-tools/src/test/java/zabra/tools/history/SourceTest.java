@@ -74,6 +74,24 @@ final class SourceTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSnapshotAtTheStartOfAnEpochShowsAGapOnlyIfItHasChanges(boolean empty, @TempDir Path fresh)
+            throws IOException {
+        ScriptedServer member = new ScriptedServer(fresh, 0);
+        if (!empty) {
+            member.commit(1, 1);
+            member.snapshot();
+            Files.delete(member.file("log.1"));
+        }
+        Files.copy(
+                member.file(empty ? "snapshot.0" : "snapshot.1"),
+                member.file("snapshot.100000000"));
+        Files.deleteIfExists(member.file("snapshot.1"));
+        member.commit(0x100000001L, 0x100000002L);
+        assertThat(ScriptedServer.verifies(fresh)).isEqualTo(empty);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"snapshot.0", "log.1"})
     void aPurgeDuringTheVerificationIsNoDamage(String firstPurged) throws IOException {
         try (Source source = Source.open(data.toString(), null, null)) {
