@@ -121,7 +121,10 @@ final class History implements Server.Log {
         return logged ? Math.max(committed, change) : committed;
     }
 
-    /** A leader has other data. Equal zxids prove nothing until a whole state is installed. */
+    /**
+     * A leader has other data, or a history with a gap. Equal zxids prove nothing until a whole
+     * state is installed.
+     */
     void dispute() {
         disputed = true;
     }

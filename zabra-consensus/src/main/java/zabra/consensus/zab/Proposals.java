@@ -70,6 +70,11 @@ final class Proposals {
                                 ? Zxid.epoch(zxid) <= epoch
                                 : Zxid.epoch(zxid) == epoch);
         if (!legal) {
+            if (stage == Stage.SYNCHRONIZING) {
+                // The next attempt asks for the whole state. ZooKeeper can have a hole in its log,
+                // and would send the same history again.
+                history.dispute();
+            }
             throw new Breach(
                     "it proposed " + Zxid.toString(zxid) + " after " + Zxid.toString(received));
         }

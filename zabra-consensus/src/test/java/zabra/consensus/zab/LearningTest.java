@@ -209,10 +209,16 @@ final class LearningTest {
     }
 
     @Test
-    void leavesALeaderWhoseHistoryHasAGap() {
+    void leavesALeaderWhoseHistoryHasAGapAndAsksForItsState() {
         promise(EPOCH_2);
         link.says(new Diff(z(2, 1)), txn(1, 4));
         assertLeft();
+
+        hearOfTheLeader();
+        dialAgain();
+        link.says(new Diff(z(2, 1)));
+        dialAgain();
+        assertThat(follower.asked()).endsWith("link3 ACKEPOCH 0x0 -1");
     }
 
     @Test
