@@ -1105,6 +1105,14 @@ public enum FindingKind {
             "a server runs ZooKeeper 3.4",
             "Stop all servers and start Zabra on their directories, or update to ZooKeeper 3.5"
                     + " first."),
+    ZOOKEEPER_FAULTS(
+            "zookeeper-faults",
+            Scope.MIGRATION,
+            Severity.WARNING,
+            StopRule.NONE,
+            "a server runs a version of ZooKeeper with [a fault of its"
+                    + " own](migration.md#versions-of-zookeeper)",
+            ""),
     SERVER_ROLE(
             "server-role",
             Scope.CHECK,

@@ -380,6 +380,9 @@ final class EnsembleCheck {
                                                 + " at a time."));
             }
         }
+        zooKeeperVersions().stream()
+                .distinct()
+                .forEach(version -> OwnFaults.of(version).ifPresent(report::add));
         if (products.stream().filter(one -> !one.equals("Zabra")).count() > 1) {
             report.add(Findings.versionsDiffer(products));
         }

@@ -242,6 +242,28 @@ class EnsembleCheckTest {
 
     @ParameterizedTest
     @CsvSource({
+        "3.5.5, true, false",
+        "3.5.10, true, true",
+        "3.6.2, true, false",
+        "3.6.3, true, true",
+        "3.8.4, true, true",
+        "3.9.2, true, true",
+        "3.9.3, true, false",
+        "3.9.4, false, false",
+        "3.9.20, false, false",
+        "3.10.0, false, false"
+    })
+    void aVersionsOwnFaultGetsAdviceAndPasses(String version, boolean warns, boolean staysOut)
+            throws IOException {
+        servers.forEach((sid, server) ->
+                server.is(sid, version + "-1a2b", sid == 2 ? "leader" : "follower", 0x100000005L));
+        assertThat(check()).isZero();
+        assertThat(json.split("zookeeper-faults", -1)).hasSize(warns ? 2 : 1);
+        assertThat(json.contains("pause the writes")).isEqualTo(staysOut);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "3.7.2, '', true, true",
         "3.8.6, '', true, true",
         "3.9.5, '', true, false",
