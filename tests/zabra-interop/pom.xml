@@ -125,8 +125,8 @@
 
     <build>
         <plugins>
-            <!-- A client of years ago, for FullHeapTest, and old servers, for OldEnsembleTest. They must not be on the
-                 class path of the newest. -->
+            <!-- A client of years ago, for FullHeapTest, and old servers. They must not be on the class path of
+                 the newest. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
@@ -158,65 +158,28 @@
                                     <version>3.4.10</version>
                                     <outputDirectory>${project.build.directory}/old-servers/3.4.10</outputDirectory>
                                 </artifactItem>
+                            </artifactItems>
+                        </configuration>
+                    </execution>
+                    <!-- In no phase: the class Releases runs it for each release that a test needs. -->
+                    <execution>
+                        <id>release</id>
+                        <phase>none</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${fetched.directory}</outputDirectory>
+                            <artifactItems>
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper</artifactId>
-                                    <version>3.5.5</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.5.5</outputDirectory>
+                                    <version>${fetched.release}</version>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper-jute</artifactId>
-                                    <version>3.5.5</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.5.5</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper</artifactId>
-                                    <version>3.6.4</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.6.4</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper-jute</artifactId>
-                                    <version>3.6.4</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.6.4</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper</artifactId>
-                                    <version>3.7.2</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.7.2</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper-jute</artifactId>
-                                    <version>3.7.2</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.7.2</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper</artifactId>
-                                    <version>3.8.6</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.8.6</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper-jute</artifactId>
-                                    <version>3.8.6</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.8.6</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper</artifactId>
-                                    <version>3.9.5</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.9.5</outputDirectory>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.apache.zookeeper</groupId>
-                                    <artifactId>zookeeper-jute</artifactId>
-                                    <version>3.9.5</version>
-                                    <outputDirectory>${project.build.directory}/old-servers/3.9.5</outputDirectory>
+                                    <version>${fetched.release}</version>
                                 </artifactItem>
                             </artifactItems>
                         </configuration>

@@ -2,7 +2,6 @@ package zabra.interop.server;
 
 import java.io.File;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -137,11 +136,7 @@ public final class JavaCommand {
 
     /** An old ZooKeeper's own classes before those of the newest, whose libraries it shares. */
     private static String classPath(String version) {
-        Path jars = Path.of("target", "old-servers", version).toAbsolutePath();
-        if (!Files.isDirectory(jars)) {
-            throw new IllegalStateException("the build did not fetch ZooKeeper to " + jars);
-        }
-        return jars
+        return Releases.jars(version)
                 + "/*"
                 + File.pathSeparator
                 + Arrays.stream(classPath().split(File.pathSeparator))

@@ -71,7 +71,7 @@ public record ServerOptions(
         return new ServerOptions(config, properties, heapMib, List.of(others), version);
     }
 
-    /** Where a ZooKeeper runs, one of this version; the build must have fetched it. */
+    /** Where a ZooKeeper runs, one of this version: see {@link Releases}. */
     public ServerOptions withVersion(String other) {
         return new ServerOptions(config, properties, heapMib, flags, other);
     }

@@ -1,0 +1,83 @@
+package zabra.interop.server;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The releases of ZooKeeper that may share an ensemble with Zabra, and their jars. Thread-safe. */
+public final class Releases {
+    /** All that Maven Central has since 3.5.5, the oldest first. */
+    public static final List<String> ALL =
+            List.of(
+                    """
+                    3.5.5 3.5.6 3.5.7 3.5.8 3.5.9 3.5.10
+                    3.6.0 3.6.1 3.6.2 3.6.3 3.6.4
+                    3.7.0 3.7.1 3.7.2
+                    3.8.0 3.8.1 3.8.2 3.8.3 3.8.4 3.8.5 3.8.6 3.8.7
+                    3.9.0 3.9.1 3.9.2 3.9.3 3.9.4 3.9.5 3.9.6 3.9.7
+                    3.10.0
+                    """
+                            .split("\\s+"));
+
+    private static final Path DIRECTORY = Path.of("target", "old-servers").toAbsolutePath();
+
+    private Releases() {}
+
+    /**
+     * The releases that {@code -Dinterop.releases} names, as {@code 3.8.0,3.9.1} or {@code all}.
+     *
+     * @param usual the result without that property
+     */
+    public static List<String> chosen(List<String> usual) {
+        return switch (System.getProperty("interop.releases", "")) {
+            case "" -> usual;
+            case "all" -> ALL;
+            case String some -> List.of(some.split(",", -1));
+        };
+    }
+
+    /** The directory with that release's own jars. Maven fetches them at the first use. */
+    static synchronized Path jars(String release) {
+        Path jars = DIRECTORY.resolve(release);
+        try {
+            // Another JVM of the tests may need them at the same time.
+            Path lock = Files.createDirectories(DIRECTORY).resolve(release + ".lock");
+            try (FileChannel channel = FileChannel.open(lock, CREATE, WRITE);
+                    FileLock _ = channel.lock()) {
+                if (!Files.isDirectory(jars)) {
+                    Files.move(fetch(release), jars);
+                }
+            }
+            return jars;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Path fetch(String release) throws IOException {
+        Path fetched = Files.createTempDirectory(DIRECTORY, "fetching");
+        Path log = DIRECTORY.resolve(release + ".log");
+        ProcessBuilder maven =
+                new ProcessBuilder(
+                                "../../bin/maven",
+                                "--batch-mode",
+                                "dependency:copy@release",
+                                "-Dfetched.release=" + release,
+                                "-Dfetched.directory=" + fetched)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile());
+        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        if (maven.start().onExit().join().exitValue() != 0) {
+            throw new IOException(
+                    "Maven cannot fetch ZooKeeper " + release + ":\n" + Files.readString(log));
+        }
+        return fetched;
+    }
+}
