@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import zabra.interop.ensemble.NamespaceNetwork;
-import zabra.interop.ensemble.Namespaces;
 import zabra.interop.ensemble.SlowLink;
+import zabra.interop.ensemble.SlowSyncs;
 import zabra.interop.server.Kdc;
 
 /**
@@ -20,6 +19,7 @@ final class Supplies implements AutoCloseable {
     static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
     private final Path directory;
+    private final Path slowSync;
     private final Path slowNetwork;
     private final Map<Integer, String> logins = new HashMap<>();
     private Kdc kdc;
@@ -27,13 +27,12 @@ final class Supplies implements AutoCloseable {
 
     Supplies(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
-        String source = PROJECT.resolve("bench/slow-sync.c").toString();
-        Namespaces.run(List.of("cc", "-o", slowSync().toString(), source, "-shared", "-fPIC"));
+        slowSync = SlowSyncs.compile(directory);
         slowNetwork = SlowLink.compile(directory);
     }
 
     Path slowSync() {
-        return directory.resolve("slow-sync");
+        return slowSync;
     }
 
     Path slowNetwork() {

@@ -82,7 +82,7 @@ abstract class Client implements Callable<Void> {
                 begin(client, fresh);
                 for (int i = 0; !stopped && (ports.size() == 1 || i < pace.steps(STAY)); i++) {
                     work(client);
-                    pace.pause(BETWEEN_MILLIS);
+                    pace.pause(pace == Pace.RESTLESS ? 0 : BETWEEN_MILLIS);
                 }
             } catch (IOException e) {
                 lost = e;

@@ -86,7 +86,22 @@ final class Load implements AutoCloseable {
         }
     }
 
-    private void expectNoViolation() {
+    /** How many steps the writer on this server has made. */
+    long done(Member member) {
+        return pinned.get(member.id()).done();
+    }
+
+    /** Tells all clients to end, and does not wait for them. */
+    void stop() {
+        writers.forEach(Client::stop);
+        brief.stop();
+        if (curator != null) {
+            curator.stop();
+        }
+    }
+
+    /** Fails if a client has seen a broken promise. */
+    void expectNoViolation() {
         for (Future<Void> each : running) {
             if (each.state() == Future.State.FAILED) {
                 throw new AssertionError("a promise is broken", each.exceptionNow());
@@ -96,11 +111,7 @@ final class Load implements AutoCloseable {
 
     /** Ends all clients, and holds every server to what they were told. */
     String check() throws Exception {
-        writers.forEach(Client::stop);
-        brief.stop();
-        if (curator != null) {
-            curator.stop();
-        }
+        stop();
         for (Future<Void> each : running) {
             each.get(Ensemble.PATIENCE.toSeconds(), TimeUnit.SECONDS);
         }
@@ -177,11 +188,7 @@ final class Load implements AutoCloseable {
 
     @Override
     public void close() {
-        writers.forEach(Client::stop);
-        brief.stop();
-        if (curator != null) {
-            curator.stop();
-        }
+        stop();
         threads.shutdownNow();
         if (curator != null) {
             curator.close();

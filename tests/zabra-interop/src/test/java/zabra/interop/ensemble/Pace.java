@@ -5,6 +5,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** How fast the clients of a {@link Load} work. */
 enum Pace {
+    /** As {@link #BUSY}, but a writer sends its next request as soon as it has the reply. */
+    RESTLESS(1),
+
     /** A fault meets many writes in flight, and a server that returns has missed thousands. */
     BUSY(1),
 
