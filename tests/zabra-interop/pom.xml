@@ -181,6 +181,12 @@
                                     <artifactId>zookeeper-jute</artifactId>
                                     <version>${fetched.release}</version>
                                 </artifactItem>
+                                <!-- 3.6.0 to 3.6.2 do not start without it. -->
+                                <artifactItem>
+                                    <groupId>commons-lang</groupId>
+                                    <artifactId>commons-lang</artifactId>
+                                    <version>2.6</version>
+                                </artifactItem>
                             </artifactItems>
                         </configuration>
                     </execution>
