@@ -196,6 +196,9 @@ final class Joins implements AutoCloseable {
     /** Returns the remark. */
     private String awaitJoin(LogSince log) {
         Member member = log.member();
+        if (member.kind() == ZABRA) {
+            log.expectOpened();
+        }
         if (paused) {
             member.awaitServing(Ensemble.PATIENCE);
             return "no writes";
@@ -248,10 +251,12 @@ final class Joins implements AutoCloseable {
         load.check();
         Map<String, Trees.Node> tree = Trees.of(ensemble.leader().port());
         ensemble.members().forEach(Member::kill);
+        List<LogSince> logs = ensemble.members().stream().map(LogSince::now).toList();
         for (Member member : ensemble.members()) {
             member.become(ZABRA);
             ensemble.start(member);
         }
+        logs.forEach(LogSince::expectOpened);
         ensemble.awaitAll();
         for (Member member : ensemble.members()) {
             Trees.expectEqual("the last tree", tree, member.toString(), Trees.of(member.port()));

@@ -2,6 +2,7 @@ package zabra.interop.ensemble;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import zabra.interop.server.Await;
 
 /**
  * What a server has logged about its joins since some moment. A ZooKeeper must log at the level
@@ -17,6 +18,8 @@ record LogSince(Member member, int offset) {
                             + " elected)$");
 
     private static final Pattern LEADING = Pattern.compile("LEADING - LEADER ELECTION TOOK");
+
+    private static final Pattern OPENED = Pattern.compile(" Recovered 0x| is damaged: ");
 
     private static final Pattern CATCH_UP =
             Pattern.compile("Getting a diff|Getting a snapshot|Truncating log to get in sync");
@@ -40,6 +43,21 @@ record LogSince(Member member, int offset) {
     /** Whether the server has won an election. */
     boolean wasElected() {
         return LEADING.matcher(text()).find();
+    }
+
+    /**
+     * Waits until Zabra has read its directory, and fails if it finds damage. The server would copy
+     * the leader's state then, and its tree would hide that.
+     */
+    void expectOpened() {
+        Await.until(
+                member + " reads its directory",
+                Ensemble.PATIENCE,
+                () -> !member.isAlive() || OPENED.matcher(text()).find());
+        List<String> lines = text().lines().filter(OPENED.asPredicate()).toList();
+        if (lines.isEmpty() || !lines.getFirst().contains(" Recovered 0x")) {
+            throw new AssertionError(member + " does not open its directory: " + lines + "\n" + text());
+        }
     }
 
     /** One for each attempt of a ZooKeeper in which a leader has begun to bring it up to date. */
