@@ -13,14 +13,14 @@ import java.util.List;
 
 /** The releases of ZooKeeper that may share an ensemble with Zabra, and their jars. Thread-safe. */
 public final class Releases {
-    /** All that Maven Central has since 3.5.5, the oldest first. */
+    /** All since 3.5.5, the oldest first. Maven cannot resolve 3.8.7: it finds no parent POM. */
     public static final List<String> ALL =
             List.of(
                     """
                     3.5.5 3.5.6 3.5.7 3.5.8 3.5.9 3.5.10
                     3.6.0 3.6.1 3.6.2 3.6.3 3.6.4
                     3.7.0 3.7.1 3.7.2
-                    3.8.0 3.8.1 3.8.2 3.8.3 3.8.4 3.8.5 3.8.6 3.8.7
+                    3.8.0 3.8.1 3.8.2 3.8.3 3.8.4 3.8.5 3.8.6
                     3.9.0 3.9.1 3.9.2 3.9.3 3.9.4 3.9.5 3.9.6 3.9.7
                     3.10.0
                     """
