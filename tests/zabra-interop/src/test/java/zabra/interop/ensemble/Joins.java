@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.cli.InProcess;
 import zabra.interop.server.Await;
 import zabra.interop.server.ServerKind;
@@ -181,7 +182,8 @@ final class Joins implements AutoCloseable {
         return made;
     }
 
-    private Join record(LogSince log, Member leader, String remark) {
+    /** Counts the attempts in that log as one join. */
+    Join record(LogSince log, Member leader, String remark) {
         joins.add(
                 new Join(
                         stage,
@@ -267,15 +269,26 @@ final class Joins implements AutoCloseable {
             problems.add("not each first attempt succeeded: " + this);
         }
         for (Member member : ensemble.members()) {
-            // A start reads only the logs since the last snapshot.
-            InProcess verified = InProcess.run(List.of("verify", member.data().toString()));
-            if (verified.code() != 0) {
-                problems.add("zabra verify: " + verified.output().strip().replace('\n', ' '));
+            for (String finding : verify(member)) {
+                problems.add("zabra verify: " + finding);
             }
         }
         if (!problems.isEmpty()) {
             throw new AssertionError(String.join("; ", problems));
         }
+    }
+
+    /** What {@code zabra verify} finds. It reads all logs, and a start only the newest. */
+    private static List<String> verify(Member member) {
+        InProcess result = InProcess.run(List.of("verify", member.data().toString()));
+        if (result.code() == 0) {
+            return List.of();
+        }
+        // ZooKeeper keeps its old logs when it gets a snapshot, so its history does have a gap.
+        boolean hasGap = new LogSince(member, 0).catchUps().contains(LogSince.CatchUp.SNAPSHOT);
+        return Stream.of(result.output().strip().replace('\n', ' ').split("; "))
+                .filter(each -> !(hasGap && each.contains("transactions between them are missing")))
+                .toList();
     }
 
     /** The attempts of each join so far, by the products of the joiner and the leader. */

@@ -56,7 +56,8 @@ record LogSince(Member member, int offset) {
                 () -> !member.isAlive() || OPENED.matcher(text()).find());
         List<String> lines = text().lines().filter(OPENED.asPredicate()).toList();
         if (lines.isEmpty() || !lines.getFirst().contains(" Recovered 0x")) {
-            throw new AssertionError(member + " does not open its directory: " + lines + "\n" + text());
+            throw new AssertionError(
+                    member + " does not open its directory: " + lines + "\n" + text());
         }
     }
 
