@@ -26,8 +26,13 @@ final class AuthenticatedEnsembleTest {
 
     @TempDir Path directory;
 
-    /** Servers with passwords. */
     private ServerOptions passwords(String password) throws IOException {
+        return passwords(Ensemble.quick(), directory, password);
+    }
+
+    /** Servers with passwords. Their file is written to the directory. */
+    static ServerOptions passwords(ServerOptions options, Path directory, String password)
+            throws IOException {
         String module = "org.apache.zookeeper.server.auth.DigestLoginModule required ";
         Path jaas =
                 Files.writeString(
@@ -39,13 +44,12 @@ final class AuthenticatedEnsembleTest {
                                 + "username=\"zk\" password=\""
                                 + password
                                 + "\"; };\n");
-        return Ensemble.quick()
-                .withProperty(JAAS_FILE, jaas.toString())
+        return options.withProperty(JAAS_FILE, jaas.toString())
                 // The reference knows no passwords otherwise.
                 .withProperty("zookeeper.fips-mode", "false");
     }
 
-    private static ServerOptions strict(ServerOptions options) {
+    static ServerOptions strict(ServerOptions options) {
         return options.with(ENABLE, "true").with(PROVE, "true").with(DEMAND, "true");
     }
 

@@ -20,12 +20,15 @@ final class EncryptedEnsembleTest {
 
     @TempDir Path directory;
 
-    /** All have one certificate, for this machine. */
     private ServerOptions stores() throws Exception {
+        return stores(Ensemble.quick(), directory);
+    }
+
+    /** All have one certificate, for this machine. Its files are written to the directory. */
+    static ServerOptions stores(ServerOptions options, Path directory) throws Exception {
         Authority authority = new Authority(directory, "authority");
         Path keys = authority.write("servers.pem", authority.issue("CN=server", 30));
-        return Ensemble.quick()
-                .with("ssl.quorum.keyStore.location", keys.toString())
+        return options.with("ssl.quorum.keyStore.location", keys.toString())
                 .with("ssl.quorum.trustStore.location", authority.trustStore().toString())
                 // Names are checked by both kinds.
                 .withProperty("zookeeper.fips-mode", "false");
