@@ -31,6 +31,10 @@ final class Joins implements AutoCloseable {
     private final Ensemble ensemble;
     private final Load load;
     private final List<Join> joins = new ArrayList<>();
+
+    /** The ZooKeepers that needed several attempts under a leader of ZooKeeper. */
+    private final List<Member> shaken = new ArrayList<>();
+
     private boolean paused;
     private String stage = "";
 
@@ -192,6 +196,9 @@ final class Joins implements AutoCloseable {
                         log.attempts(),
                         log.catchUps(),
                         remark));
+        if (log.attempts() > 1 && joins.getLast().keepsThePromise()) {
+            shaken.add(log.member());
+        }
         return joins.getLast();
     }
 
@@ -250,6 +257,7 @@ final class Joins implements AutoCloseable {
      * Zabra opens each directory with the same tree, and that each join kept the promise.
      */
     void check() throws Exception {
+        restartAfterOwnFaults();
         load.check();
         Map<String, Trees.Node> tree = Trees.of(ensemble.leader().port());
         ensemble.members().forEach(Member::kill);
@@ -275,6 +283,19 @@ final class Joins implements AutoCloseable {
         }
         if (!problems.isEmpty()) {
             throw new AssertionError(String.join("; ", problems));
+        }
+    }
+
+    /**
+     * After failed joins to a leader of its own release, ZooKeeper 3.6.3 has left a sync without an
+     * answer. A new process also shows which tree ZooKeeper reads from the repeated transactions.
+     */
+    private void restartAfterOwnFaults() {
+        load.stop();
+        for (Member member : shaken) {
+            member.stop();
+            ensemble.start(member);
+            member.awaitServing(Ensemble.PATIENCE);
         }
     }
 
