@@ -73,24 +73,26 @@ public record LaterWrites(
             found = found.with(files.logDisk(), log.name(), after, unlogged);
         }
         // Otherwise the logs are purged, or they are of another history.
-        boolean continues =
-                found.count() == 0
-                        || ((isSnapshot || timeIn(files, after).isPresent())
-                                && isOneHistory(files, after));
-        return continues && unlogged.isEmpty() && !files.hasReceivedState()
-                ? found
-                : found.incomplete();
+        boolean continues = found.count() == 0 || isSnapshot || timeIn(files, after).isPresent();
+        // The records above were counted file by file, so overlapping files may have hidden some.
+        LaterWrites inOrder = found.count() == 0 ? NONE : inOrder(files, after);
+        LaterWrites most = inOrder.count > found.count ? inOrder : found;
+        boolean complete = found.isComplete && inOrder.isComplete && continues;
+        return complete && unlogged.isEmpty() && !files.hasReceivedState()
+                ? most
+                : most.incomplete();
     }
 
-    /** False if the log has a gap, or two different transactions with one zxid. */
-    private static boolean isOneHistory(StoredHistory files, long after) throws IOException {
+    /** Counts as a start would read the log, up to any damage or gap. */
+    private static LaterWrites inOrder(StoredHistory files, long after) throws IOException {
+        LaterWrites found = NONE;
         try (LogCursor cursor = files.after(after)) {
             while (cursor.next()) {
-                // The cursor checks each transaction.
+                found = found.with(cursor.txn());
             }
-            return true;
+            return found;
         } catch (StorageException e) {
-            return false;
+            return found.incomplete();
         }
     }
 

@@ -29,6 +29,13 @@ final class LaterWritesTest {
     }
 
     @Test
+    void aFileMayContinueInALaterOne() throws IOException {
+        write(List.of(txn(1), txn(2), txn(5)));
+        write(List.of(txn(3), txn(4), txn(1)));
+        assertThat(LaterWrites.in(files, 1)).isEqualTo(new LaterWrites(4, 2, 5, 5, true));
+    }
+
+    @Test
     void aRepeatWithOtherContentMakesTheCountIncomplete() throws IOException {
         write(List.of(txn(1), txn(2), new LoggedTxn(9, 0, 2, 2, new Txn.CreateSession(1))));
         assertThat(LaterWrites.in(files, 1)).isEqualTo(new LaterWrites(1, 2, 2, 2, false));

@@ -13,7 +13,7 @@ final class FirstCopies implements Closeable {
     enum Comparison {
         SAME,
         DIFFERENT,
-        /** Zabra has written both records. One server of Zabra never repeats a transaction. */
+        /** Zabra has written both records. It never repeats one, so a file is from elsewhere. */
         FROM_ELSEWHERE,
         /** No earlier record has the zxid, or that record is more than 4 GiB back. */
         NO_COPY
@@ -29,6 +29,9 @@ final class FirstCopies implements Closeable {
 
     /** Stands at the first copy that was compared last. */
     private Optional<TxnLogReader> last = Optional.empty();
+
+    /** The zxid of that copy; -1 for none. */
+    private long lastZxid = -1;
 
     FirstCopies(Files files) {
         this.files = files;
@@ -48,6 +51,7 @@ final class FirstCopies implements Closeable {
         TxnLogReader first = readerBefore(zxid, start.get());
         while (first.next() && first.zxid() <= zxid) {
             if (first.zxid() == zxid) {
+                lastZxid = zxid;
                 return compare(first, repeat);
             }
         }
@@ -59,28 +63,21 @@ final class FirstCopies implements Closeable {
         if (!haveSameTxn(first, repeat)) {
             return Comparison.DIFFERENT;
         }
-        boolean isReadAgain =
-                first.name().equals(repeat.name())
-                        && first.recordPosition() == repeat.recordPosition();
-        return first.isMarked() && repeat.isMarked() && !isReadAgain
-                ? Comparison.FROM_ELSEWHERE
-                : Comparison.SAME;
+        return first.isMarked() && repeat.isMarked() ? Comparison.FROM_ELSEWHERE : Comparison.SAME;
     }
 
     /** Reuses the last reader if possible, because repeats usually come in order. */
     private TxnLogReader readerBefore(long zxid, RecordPositions.Position start)
             throws IOException {
-        if (last.isPresent()
-                && last.get().name().equals(start.file())
-                && last.get().recordPosition() >= start.offset()
-                && last.get().zxid() < zxid) {
-            return last.get();
+        if (last.filter(reader -> reader.name().equals(start.file())).isEmpty()) {
+            close();
+            last = Optional.of(files.open(start.file()));
         }
-        close();
-        TxnLogReader opened = files.open(start.file());
-        last = Optional.of(opened);
-        opened.skipTo(start.offset());
-        return opened;
+        TxnLogReader reader = last.orElseThrow();
+        if (lastZxid < start.zxid() || lastZxid >= zxid) {
+            reader.skipTo(start.offset());
+        }
+        return reader;
     }
 
     /**
@@ -102,6 +99,7 @@ final class FirstCopies implements Closeable {
     public void close() throws IOException {
         Optional<TxnLogReader> open = last;
         last = Optional.empty();
+        lastZxid = -1;
         if (open.isPresent()) {
             open.get().close();
         }

@@ -26,11 +26,12 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
         LastWrite last = new LastWrite(0, 0);
         boolean damaged = false;
         boolean needed = true;
-        for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
+        OverlappingLogs files = OverlappingLogs.in(logs);
+        for (StorageNames.Named log : files.files().reversed()) {
             last = ofLog(logs, log.name());
             damaged |= needed && last.damaged;
             if (last.zxid > 0) {
-                last = inOverlappingLogs(logs, log, last);
+                last = inOverlappingLogs(files, snapshotZxid, log, last);
                 damaged |= last.damaged && last.zxid > snapshotZxid;
                 break;
             }
@@ -45,15 +46,16 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
                 : Optional.empty();
     }
 
-    /** Returns a later write of an earlier file, if there is one. */
-    private static LastWrite inOverlappingLogs(Disk logs, StorageNames.Named newest, LastWrite last)
+    /** Returns a later write of an earlier file that a start reads, if there is one. */
+    private static LastWrite inOverlappingLogs(
+            OverlappingLogs all, long snapshotZxid, StorageNames.Named newest, LastWrite last)
             throws IOException {
+        int end = all.byName(newest.zxid());
+        int first = all.searchNear(all.byName(snapshotZxid + 1), end, last.zxid);
         LastWrite latest = last;
-        for (StorageNames.Named log : OverlappingLogs.from(logs, newest.zxid())) {
-            if (log.zxid() < newest.zxid()) {
-                LastWrite other = ofLog(logs, log.name());
-                latest = other.zxid > latest.zxid ? other : latest;
-            }
+        for (StorageNames.Named log : all.files().subList(first, end)) {
+            LastWrite other = ofLog(all.logs(), log.name());
+            latest = other.zxid > latest.zxid ? other : latest;
         }
         return latest;
     }

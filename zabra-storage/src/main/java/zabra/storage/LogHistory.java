@@ -4,7 +4,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
 
@@ -18,12 +20,22 @@ import zabra.protocol.Zxid;
  * that there was something in between.
  *
  * <p>ZooKeeper may have logged a transaction several times. Only the first copy is handed out. A
- * later copy with other content is damage.
+ * later copy with other content is damage. Its files may then overlap, so the reader continues with
+ * the lowest zxid of all files.
  */
 final class LogHistory implements Closeable {
     private static final int REMAINS_SEARCHED = 2 << 20;
 
+    /**
+     * A file from an offset on.
+     *
+     * @param zxid of the record at that offset
+     * @param recordBefore the zxid of the record before; -1 for none
+     */
+    private record Rest(long zxid, String file, long offset, long recordBefore) {}
+
     private final Disk disk;
+    private final OverlappingLogs overlapping;
     private final List<StorageNames.Named> files;
     private final long after;
     private final SnapshotZxids states;
@@ -36,10 +48,18 @@ final class LogHistory implements Closeable {
 
     private final FirstCopies firstCopies = new FirstCopies(this::open);
 
-    /** The index of the first file that is read; 0 once the earlier files have been searched. */
+    /** What is left to read, the lowest zxid first. */
+    private final PriorityQueue<Rest> unread =
+            new PriorityQueue<>(Comparator.comparingLong(Rest::zxid).thenComparing(Rest::file));
+
+    /** The index of the oldest file that is read. */
     private int firstFile;
 
-    private int nextFile;
+    private boolean searchedSinceSnapshot;
+
+    /** The zxid of the record before the current one in its file; -1 for none. */
+    private long recordBefore;
+
     private TxnLogReader reader;
     private long previous;
     private long lastPassed = -1;
@@ -56,20 +76,27 @@ final class LogHistory implements Closeable {
         this.after = after;
         this.states = states;
         this.findsBase = findsBase;
-        files = StorageNames.logs(disk);
+        overlapping = OverlappingLogs.in(disk);
+        files = overlapping.files();
         previous = after;
         base = after;
         // A file named by the next zxid holds all that follows; else some record of an older one
         // may.
-        long named = findsBase ? after : after + 1;
-        for (int i = 0; i < files.size() && files.get(i).zxid() <= named; i++) {
-            nextFile = i;
-        }
-        while (seesBase && nextFile > 0 && isWithoutRecords(files.get(nextFile).name())) {
+        int first = overlapping.byName(findsBase ? after : after + 1);
+        while (seesBase && first > 0 && isWithoutRecords(files.get(first).name())) {
             // A write that a crash interrupted left it: the last record before is in an older one.
-            nextFile--;
+            first--;
         }
-        firstFile = nextFile;
+        firstFile = files.size();
+        readFrom(first);
+    }
+
+    /** Also reads the files from this index on. */
+    private void readFrom(int first) {
+        while (firstFile > first) {
+            StorageNames.Named file = files.get(--firstFile);
+            unread.add(new Rest(file.zxid(), file.name(), LogFormat.HEADER_LENGTH, -1));
+        }
     }
 
     private boolean isWithoutRecords(String name) throws IOException {
@@ -102,19 +129,7 @@ final class LogHistory implements Closeable {
      * @throws StorageException where damage or a gap stands before it
      */
     public boolean next() throws IOException {
-        while (true) {
-            if (reader == null && !openNext()) {
-                // A reader with a start position polls for new records, and must stay cheap.
-                if (startFile.isEmpty() && goBackToOverlappingFile()) {
-                    continue;
-                }
-                return false;
-            }
-            if (!reader.next()) {
-                ended.add(reader);
-                reader = null;
-                continue;
-            }
+        while (nextRecord()) {
             long zxid = reader.zxid();
             if (zxid <= after && !started) {
                 // Passed over: the snapshot holds it. What ended before cannot hide more than that.
@@ -122,25 +137,75 @@ final class LogHistory implements Closeable {
                     firstCopies.note(reader);
                     lastPassed = zxid;
                 }
-                continue;
-            }
-            if (zxid <= previous) {
+            } else if (zxid <= previous) {
                 checkRepeat(zxid);
-                continue;
+            } else if (mayFindLowerZxid(zxid)) {
+                unread.add(new Rest(zxid, reader.name(), reader.recordPosition(), recordBefore));
+                closeReader();
+            } else {
+                if (!started && findsBase) {
+                    findBase();
+                }
+                checkFollows(zxid);
+                firstCopies.note(reader);
+                started = true;
+                previous = zxid;
+                recordBefore = zxid;
+                return true;
             }
-            long before = started || !findsBase ? previous : lastPassed;
-            if (zxid != before + 1 && goBackToOverlappingFile()) {
-                continue;
-            }
-            if (!started && findsBase) {
-                findBase();
-            }
-            checkFollows(zxid);
-            firstCopies.note(reader);
-            started = true;
-            previous = zxid;
-            return true;
+            recordBefore = zxid;
         }
+        return false;
+    }
+
+    private boolean nextRecord() throws IOException {
+        while (reader != null || openNext()) {
+            if (reader.next()) {
+                return true;
+            }
+            ended.add(reader);
+            reader = null;
+        }
+        return false;
+    }
+
+    /** Whether another file may have a transaction that comes before this one. */
+    private boolean mayFindLowerZxid(long zxid) throws IOException {
+        long known = started || !findsBase ? previous : lastPassed;
+        if (zxid == known + 1) {
+            return false;
+        }
+        searchSinceSnapshot();
+        boolean hasSnapshot = states.between(known, zxid) >= 0;
+        if ((hasSnapshot || !LogFormat.follows(known, zxid)) && !hasUnreadBelow(zxid)) {
+            // A snapshot from a leader explains most gaps, so only the others are worth all files.
+            readFrom(
+                    hasSnapshot
+                            ? overlapping.searchNear(0, firstFile, reached())
+                            : overlapping.searchAll(firstFile, reached()));
+        }
+        return hasUnreadBelow(zxid);
+    }
+
+    private boolean hasUnreadBelow(long zxid) {
+        return !unread.isEmpty() && unread.element().zxid < zxid;
+    }
+
+    /**
+     * Also reads the overlapping files that a reader from the previous snapshot would have read.
+     * Older files may have transactions that ZooKeeper has truncated away in a newer file. The
+     * search reads whole files, so it runs only at a gap, a new epoch or the end of the log.
+     */
+    private void searchSinceSnapshot() throws IOException {
+        if (!searchedSinceSnapshot) {
+            searchedSinceSnapshot = true;
+            int oldest = overlapping.byName(states.floor(after) + 1);
+            readFrom(overlapping.searchNear(oldest, firstFile, reached()));
+        }
+    }
+
+    private long reached() {
+        return started ? previous : lastPassed;
     }
 
     private void checkRepeat(long zxid) throws IOException {
@@ -159,29 +224,15 @@ final class LogHistory implements Closeable {
                 .withAdvice();
     }
 
-    /**
-     * Continues in an earlier file, if that file has transactions that were not read yet. Returns
-     * whether there is such a file. This search reads whole files, so it waits until the next
-     * counter is missing.
-     */
-    private boolean goBackToOverlappingFile() throws IOException {
-        int byName = firstFile;
-        firstFile = 0;
-        int needed =
-                OverlappingLogs.firstNeeded(disk, files, byName, started ? previous : lastPassed);
-        if (needed == byName) {
-            return false;
-        }
-        closeReaders();
-        nextFile = needed;
-        unfinished = null;
-        return true;
-    }
-
     /** Skips the records of this file that come before the offset. Call it before {@link #next}. */
     void startAt(String file, long offset) {
         startFile = file;
         startOffset = offset;
+        for (int i = 0; i < firstFile; i++) {
+            if (files.get(i).name().equals(file)) {
+                readFrom(i);
+            }
+        }
     }
 
     /**
@@ -190,6 +241,7 @@ final class LogHistory implements Closeable {
     void passBuffered(long zxid) throws IOException {
         while (previous < zxid && reader.hasBuffered(previous + 1) && reader.next()) {
             previous++;
+            recordBefore = previous;
         }
     }
 
@@ -204,21 +256,25 @@ final class LogHistory implements Closeable {
     }
 
     private boolean openNext() throws IOException {
-        if (nextFile >= files.size()) {
+        // A reader with a start position polls for new records, and must stay cheap.
+        if (unread.isEmpty() && startFile.isEmpty()) {
+            searchSinceSnapshot();
+        }
+        if (unread.isEmpty()) {
             return false;
         }
-        String name = files.get(nextFile).name();
+        Rest rest = unread.element();
+        String name = rest.file;
         TxnLogReader opened = open(name);
-        nextFile++;
+        unread.remove();
         if (opened.isUsable()) {
             reader = opened;
-            if (name.equals(startFile)) {
-                opened.skipTo(startOffset);
-            }
+            opened.skipTo(Math.max(rest.offset, name.equals(startFile) ? startOffset : 0));
+            recordBefore = rest.recordBefore;
             return true;
         }
         opened.close();
-        if (nextFile < files.size()) {
+        if (!name.equals(files.getLast().name())) {
             throw new StorageException(
                             disk.describe(name)
                                     + ": offset 0: the file is empty, but newer log files exist:"
@@ -226,7 +282,7 @@ final class LogHistory implements Closeable {
                     .withAdvice();
         }
         unfinished = name;
-        return false;
+        return openNext();
     }
 
     private TxnLogReader open(String name) throws IOException {
@@ -264,6 +320,7 @@ final class LogHistory implements Closeable {
         }
         if (zxid != previous + 1) {
             checkNothingBetween(zxid);
+            checkNothingTakenBack(zxid);
             for (TxnLogReader end : ended) {
                 refuseDamage(end, end.tail());
             }
@@ -284,6 +341,25 @@ final class LogHistory implements Closeable {
                                     + ": a snapshot shows that transaction "
                                     + Zxid.toString(between)
                                     + " came between them, and the log does not have it")
+                    .withAdvice();
+        }
+    }
+
+    /**
+     * A new epoch in the middle of a repeat shows that the next leader lacked the end of the first
+     * copy. That end was never committed, and ZooKeeper has not removed it.
+     */
+    private void checkNothingTakenBack(long zxid) {
+        if (started && recordBefore >= 0 && recordBefore < previous && !states.contains(previous)) {
+            throw new StorageException(
+                            describePosition()
+                                    + ": transaction "
+                                    + Zxid.toString(zxid)
+                                    + " follows "
+                                    + Zxid.toString(recordBefore)
+                                    + ", but the log also has the transactions up to "
+                                    + Zxid.toString(previous)
+                                    + ", which may not be committed")
                     .withAdvice();
         }
     }
@@ -334,13 +410,13 @@ final class LogHistory implements Closeable {
             refuseDamage(end, tail);
             if (tail.kind() == LogTail.Kind.END_BYTE_MISSING) {
                 writeEndByte(end.name(), tail.end() - 1);
-                for (int later = i; later < ended.size(); later++) {
-                    ended.get(later).close();
+                List<TxnLogReader> again = ended.subList(i, ended.size());
+                for (int later = 0; later < again.size(); later++) {
+                    TxnLogReader file = again.get(later);
+                    unread.add(new Rest(previous + 1 + later, file.name(), file.end(), -1));
+                    file.close();
                 }
-                nextFile -= ended.size() - i + (unfinished == null ? 0 : 1);
-                unfinished = null;
-                ended.subList(i, ended.size()).clear();
-                reopenAfter(end.name(), end.end());
+                again.clear();
                 return true;
             }
         }
@@ -351,14 +427,6 @@ final class LogHistory implements Closeable {
         try (DiskFile file = disk.open(name)) {
             file.write(position, new byte[] {LogFormat.END_OF_RECORD}, 0, 1);
             file.sync();
-        }
-    }
-
-    private void reopenAfter(String name, long position) throws IOException {
-        reader = new TxnLogReader(disk, name);
-        nextFile++;
-        while (reader.end() < position && reader.next()) {
-            // Read before.
         }
     }
 
@@ -493,8 +561,7 @@ final class LogHistory implements Closeable {
         ended.clear();
     }
 
-    private void closeReaders() throws IOException {
-        closeEnded();
+    private void closeReader() throws IOException {
         if (reader != null) {
             reader.close();
             reader = null;
@@ -503,7 +570,9 @@ final class LogHistory implements Closeable {
 
     @Override
     public void close() throws IOException {
-        closeReaders();
-        firstCopies.close();
+        try (firstCopies) {
+            closeEnded();
+            closeReader();
+        }
     }
 }

@@ -30,8 +30,7 @@ public final class LogTruncation {
      *
      * @return false, with nothing changed, where that cannot be done: {@code zxid} is neither a
      *     logged transaction nor exactly a snapshot's state, or no snapshot is left to start from,
-     *     or ZooKeeper has repeated later transactions in another file. The leader must then send a
-     *     whole snapshot
+     *     or ZooKeeper's files overlap from there on. The leader must then send a whole snapshot
      * @throws IOException where the disk fails: final, the server must stop
      */
     public boolean truncate(long zxid, BeforeRemoval before) throws IOException {
@@ -41,7 +40,7 @@ public final class LogTruncation {
             return false;
         }
         Cut cut = findCut(base, zxid);
-        if (cut == null || leavesLaterCopies(cut, zxid)) {
+        if (cut == null || OverlappingLogs.in(logs).overlapFrom(zxid)) {
             return false;
         }
         remove(zxid, tooNew, cut, before);
@@ -173,18 +172,6 @@ public final class LogTruncation {
             }
         }
         return new Cut(null, 0, false);
-    }
-
-    /** Whether a file that stays whole has transactions after the zxid. */
-    private boolean leavesLaterCopies(Cut cut, long zxid) throws IOException {
-        for (StorageNames.Named log : OverlappingLogs.from(logs, zxid)) {
-            if (log.zxid() <= zxid
-                    && !log.name().equals(cut.file)
-                    && OverlappingLogs.reachesBeyond(logs, log.name(), zxid)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** The newest first, each durably: a later file must never outlive an earlier one. */

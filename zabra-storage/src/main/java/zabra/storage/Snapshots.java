@@ -537,9 +537,8 @@ public final class Snapshots {
 
     /** Logs whose records all lie at or before {@code zxid}: not the one that may go beyond it. */
     private List<String> logsBefore(long zxid) throws IOException {
-        List<StorageNames.Named> needed = OverlappingLogs.from(logs, zxid);
-        return StorageNames.logs(logs).stream()
-                .filter(file -> !needed.isEmpty() && file.zxid() < needed.getFirst().zxid())
+        OverlappingLogs all = OverlappingLogs.in(logs);
+        return all.files().subList(0, all.files().size() - all.from(zxid).size()).stream()
                 .map(StorageNames.Named::name)
                 .toList();
     }

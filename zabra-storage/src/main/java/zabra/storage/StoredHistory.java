@@ -26,7 +26,7 @@ public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
 
     /** The files that may have this zxid or a later one, the oldest first. */
     public List<DataFile> logsFrom(long zxid) throws IOException {
-        return files(OverlappingLogs.from(logDisk, zxid));
+        return files(OverlappingLogs.in(logDisk).from(zxid));
     }
 
     private static List<DataFile> files(List<StorageNames.Named> names) {

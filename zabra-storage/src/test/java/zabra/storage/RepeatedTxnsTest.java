@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.zip.Adler32;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ final class RepeatedTxnsTest {
     private final Snapshots snapshots = new Snapshots(disk, disk, Snapshots.Compression.NONE);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 50);
+        return LongStream.rangeClosed(1, 60);
     }
 
     @ParameterizedTest
@@ -48,6 +48,9 @@ final class RepeatedTxnsTest {
             assertThat(read(after)).isEqualTo(rest);
             assertThat(locator.locate(after, history.getLast(), _ -> {})).isEqualTo(after);
             assertThat(sendAfter(after, history.getLast())).isEqualTo(rest);
+            // A poll looks into older files only at a gap or a new epoch, so it may end early.
+            List<Long> polled = readFromBookmark(after);
+            assertThat(polled).isEqualTo(rest.subList(0, polled.size()));
         }
     }
 
@@ -70,9 +73,9 @@ final class RepeatedTxnsTest {
         for (long zxid : history.subList(oldest, oldest + 3)) {
             snapshots.write(Histories.state(zxid, 1, 1));
         }
+        List<Long> before = read(history.get(oldest));
         snapshots.purge(3);
-        assertThat(read(history.get(oldest)))
-                .isEqualTo(history.subList(oldest + 1, history.size()));
+        assertThat(read(history.get(oldest))).isEqualTo(before);
     }
 
     @ParameterizedTest
@@ -137,10 +140,46 @@ final class RepeatedTxnsTest {
     }
 
     @Test
+    void anOlderFileFillsAGap() throws IOException {
+        snapshots.write(Histories.state(7, 1, 1));
+        write(1, 2, 3, 4, 5);
+        write(6, 7, 8, 2);
+        write(3, 4, 5, 6, 7, 8, 9, 10);
+        write(11);
+        assertThat(Histories.recover(disk).zxids).containsExactly(8L, 9L, 10L, 11L);
+    }
+
+    @Test
+    void whatZooKeeperHasTruncatedDoesNotReturnFromAnOlderFile() throws IOException {
+        snapshots.write(Histories.state(6, 1, 1));
+        write(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 3, 4);
+        write(5, 6, 7, 8);
+        assertThat(Histories.recover(disk).zxids).containsExactly(7L, 8L);
+        assertThat(LastWrite.in(disk, disk).orElseThrow().zxid()).isEqualTo(8);
+        write(Zxid.of(1, 1));
+        assertThat(Histories.recover(disk).zxids).containsExactly(7L, 8L, Zxid.of(1, 1));
+        assertThat(sendAfter(7, Zxid.of(1, 1))).containsExactly(8L, Zxid.of(1, 1));
+    }
+
+    @Test
     void aGapAfterARepeatIsDamage() throws IOException {
         write(1, 2, 3, 2, 3, 5);
         assertThatThrownBy(() -> Histories.recover(disk))
                 .hasMessageContaining("0x5 does not follow 0x3");
+    }
+
+    @Test
+    void aNewEpochInTheMiddleOfARepeatIsDamage() throws IOException {
+        write(1, 2, 3, 4, 2, 3, Zxid.of(1, 1));
+        assertThatThrownBy(() -> Histories.recover(disk))
+                .hasMessageContaining("up to 0x4, which may not be committed");
+    }
+
+    @Test
+    void aNewEpochMayFollowARepeatThatACrashHasEnded() throws IOException {
+        write(1, 2, 3, 4, 2, 3);
+        write(Zxid.of(1, 1));
+        assertThat(Histories.recover(disk).zxids).containsExactly(1L, 2L, 3L, 4L, Zxid.of(1, 1));
     }
 
     @Test
@@ -150,33 +189,57 @@ final class RepeatedTxnsTest {
                 .hasMessageContaining("0x3 does not follow 0x100000001: out of order");
     }
 
+    /** The thread that logs the transactions of one attempt to join. */
+    private static final class Attempt {
+        long next;
+        long last;
+        int room;
+    }
+
     /**
      * Writes the log of a ZooKeeper whose joins fail, and returns its history. Each attempt logs
-     * from the same transaction on, and begins new files as ZooKeeper does. A crash may end the
-     * last attempt early. A new epoch may follow.
+     * from the same transaction on, and begins new files as ZooKeeper does. In the odd seeds the
+     * attempts log at the same time. A crash may end the last attempt early. A new epoch may
+     * follow.
      */
     private List<Long> failedJoins(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         snapshots.write(Histories.state(0, 1, 1));
-        Map<Long, List<Long>> files = new TreeMap<>();
-        List<Long> file = new ArrayList<>();
+        boolean together = seed % 2 == 1;
+        List<Attempt> attempts = new ArrayList<>();
         long missed = random.nextLong(2, 20);
         long end = missed;
-        int attempts = random.nextInt(2, 5);
-        for (int attempt = 0; attempt < attempts; attempt++) {
+        for (int left = random.nextInt(2, 5); left > 0; left--) {
             end += random.nextLong(1, 25);
-            boolean crashes = attempt == attempts - 1 && random.nextBoolean();
-            long last = crashes ? random.nextLong(missed, end) : end;
-            int room = random.nextInt(SNAP_COUNT / 2, SNAP_COUNT) + 1;
-            for (long zxid = attempt == 0 ? 1 : missed; zxid <= last; zxid++) {
+            boolean crashes = left == 1 && !together && random.nextBoolean();
+            Attempt attempt = new Attempt();
+            attempt.next = attempts.isEmpty() ? 1 : missed;
+            attempt.last = crashes ? random.nextLong(missed, end) : end;
+            attempt.room = random.nextInt(SNAP_COUNT / 2, SNAP_COUNT) + 1;
+            attempts.add(attempt);
+        }
+        Map<Long, List<Long>> files = new LinkedHashMap<>();
+        List<Long> file = new ArrayList<>();
+        boolean rolls = true;
+        while (!attempts.isEmpty()) {
+            boolean firstAlone = !together || attempts.getFirst().next < missed;
+            Attempt attempt = attempts.get(firstAlone ? 0 : random.nextInt(attempts.size()));
+            for (int batch = random.nextInt(1, 9); batch > 0; batch--) {
                 // ZooKeeper would overwrite a file of the same name, and might lose transactions.
-                if (file.isEmpty() || (room <= 0 && !files.containsKey(zxid))) {
+                if (rolls && !files.containsKey(attempt.next)) {
                     file = new ArrayList<>();
-                    files.put(zxid, file);
-                    room = random.nextInt(SNAP_COUNT / 2, SNAP_COUNT) + 1;
+                    files.put(attempt.next, file);
+                    rolls = false;
                 }
-                file.add(zxid);
-                room--;
+                file.add(attempt.next++);
+                if (--attempt.room == 0) {
+                    attempt.room = random.nextInt(SNAP_COUNT / 2, SNAP_COUNT) + 1;
+                    rolls = true;
+                }
+                if (attempt.next > attempt.last) {
+                    attempts.remove(attempt);
+                    break;
+                }
             }
         }
         if (random.nextBoolean()) {
@@ -189,8 +252,22 @@ final class RepeatedTxnsTest {
     }
 
     private List<Long> read(long after) throws IOException {
+        return read(new StoredHistory(disk, disk).after(after));
+    }
+
+    private List<Long> readFromBookmark(long zxid) throws IOException {
+        StoredHistory files = new StoredHistory(disk, disk);
+        try (LogCursor cursor = files.after(0)) {
+            while (cursor.zxid() < zxid) {
+                assertThat(cursor.next()).isTrue();
+            }
+            return read(files.after(cursor.bookmark()).orElseThrow());
+        }
+    }
+
+    private static List<Long> read(LogCursor cursor) throws IOException {
         List<Long> zxids = new ArrayList<>();
-        try (LogCursor cursor = new StoredHistory(disk, disk).after(after)) {
+        try (cursor) {
             while (cursor.next()) {
                 zxids.add(cursor.zxid());
             }

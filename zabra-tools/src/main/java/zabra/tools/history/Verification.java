@@ -127,7 +127,7 @@ public record Verification(
                     },
                     gap -> {
                         Long next = snapshots.higher(reached.get());
-                        if (reached.get() > 0
+                        if ((reached.get() > 0 && !emptyStarts.contains(reached.get()))
                                 || gap.kind() != StorageException.Kind.MISSING
                                 || !emptyStarts.contains(next)) {
                             problems.add(gap.getMessage());
