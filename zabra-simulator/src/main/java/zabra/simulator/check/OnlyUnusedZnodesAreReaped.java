@@ -16,6 +16,13 @@ final class OnlyUnusedZnodesAreReaped implements Check {
     /** The shortest time for which some server has ever kept a container without any child. */
     private long neverUsedMillis = Long.MAX_VALUE;
 
+    private long lastMillis;
+
+    /** The last transaction whose time is before that of its predecessor, and that later time. */
+    private long setBackZxid;
+
+    private long beforeSetBackMillis;
+
     OnlyUnusedZnodesAreReaped(Model model, RuleCounts counts) {
         this.model = model;
         this.counts = counts;
@@ -29,6 +36,11 @@ final class OnlyUnusedZnodesAreReaped implements Check {
 
     @Override
     public void delivered(long zxid, LoggedTxn txn) {
+        if (txn.timeMillis() < lastMillis) {
+            setBackZxid = zxid;
+            beforeSetBackMillis = lastMillis;
+        }
+        lastMillis = txn.timeMillis();
         if (txn.txn() instanceof Txn.Delete delete && delete.op() == OpCode.DELETE_CONTAINER) {
             counts.checked(RULE);
             Znode znode = model.at(delete.path(), zxid - 1);
@@ -36,12 +48,18 @@ final class OnlyUnusedZnodesAreReaped implements Check {
             long ageMillis = txn.timeMillis() - znode.stat().mtime();
             boolean isOver =
                     ttl == Znode.CONTAINER
-                            ? znode.childCounter() > 0 || ageMillis > neverUsedMillis
+                            ? znode.childCounter() > 0 || greatestAgeMillis(znode) > neverUsedMillis
                             : ttl > 0 && ageMillis > ttl;
             if (!isOver) {
                 throw new Violation(
                         RULE, delete.path() + " at " + Zxid.toString(zxid) + " was " + znode);
             }
         }
+    }
+
+    /** The leader's clock may go back between its choice of a container and the transaction. */
+    private long greatestAgeMillis(Znode znode) {
+        boolean wasSetBack = setBackZxid > znode.stat().mzxid();
+        return Math.max(lastMillis, wasSetBack ? beforeSetBackMillis : 0) - znode.stat().mtime();
     }
 }
