@@ -122,8 +122,8 @@ final class History implements Server.Log {
     }
 
     /**
-     * A leader has other data, or a history with a gap. Equal zxids prove nothing until a whole
-     * state is installed.
+     * A leader's data differs from this server's, or its history has a gap. Equal zxids prove
+     * nothing until a whole state is installed.
      */
     void dispute() {
         disputed = true;

@@ -119,15 +119,13 @@ final class LearnerHandshake {
     }
 
     /**
-     * Takes the acknowledgement of a transaction before UPTODATE as a sign of life, and refuses any
-     * other message. Many ZooKeepers acknowledge each transaction of the history on another thread.
-     * Such an acknowledgement counts for no quorum, because the learner may not have stored the
-     * epoch yet.
+     * Ignores the acknowledgement of a transaction before UPTODATE, and refuses any other message.
+     * Many ZooKeepers acknowledge each transaction of the history on another thread. Such an
+     * acknowledgement counts for no quorum, because the learner may not have stored the epoch yet.
      */
-    private void passEarlyAck(LearnerState learner, QuorumMessage message) throws Breach {
+    private static void passEarlyAck(LearnerState learner, QuorumMessage message) throws Breach {
         if (!(message instanceof Ack(long zxid)) || zxid > learner.sent()) {
             throw learner.unexpected(message);
         }
-        leading.progress(learner.link());
     }
 }
