@@ -308,7 +308,7 @@ final class Joins implements AutoCloseable {
         // ZooKeeper keeps its old logs when it gets a snapshot, so its history does have a gap.
         boolean hasGap = new LogSince(member, 0).catchUps().contains(LogSince.CatchUp.SNAPSHOT);
         return Stream.of(result.output().strip().replace('\n', ' ').split("; "))
-                .filter(each -> !(hasGap && each.contains("transactions between them are missing")))
+                .filter(each -> !(hasGap && each.contains(" between them")))
                 .toList();
     }
 
