@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
  * Limits how fast messages may gather for a ZooKeeper that joins. ZooKeeper reads nothing while it
  * writes its snapshot. Under many writes its link would overflow in each attempt.
  *
- * <p>The first quarter of the link's limit is free. The next half is spread over {@link
- * LinkOptions#joinMillis}, so writes become slower, but go on. After that time no write waits.
+ * <p>Once the queue is a quarter full, writes become so slow that it is at most three quarters full
+ * after {@link LinkOptions#joinMillis}. After that time no write waits.
  *
  * <p>Loop only, unless a method says otherwise.
  */

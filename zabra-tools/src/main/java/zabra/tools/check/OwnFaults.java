@@ -26,8 +26,8 @@ final class OwnFaults {
                                     + ", and may need several attempts to join a busy ZooKeeper"
                                     + " leader",
                             FINISH
-                                    + " If you go back, take the leader last, and pause the writes"
-                                    + " if that server stays out."),
+                                    + " If you go back, switch the leader last. If it cannot"
+                                    + " rejoin, pause the writes."),
                     new Fault(
                             Pattern.compile("3\\.9\\.3"),
                             "can leave writes out of the history that it sends as a leader",
