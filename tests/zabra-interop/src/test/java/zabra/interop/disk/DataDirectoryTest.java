@@ -2,11 +2,13 @@ package zabra.interop.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ import zabra.interop.server.ServerProcess;
 import zabra.interop.wire.Handshake;
 import zabra.interop.wire.RawClient;
 import zabra.interop.wire.TreeWalk;
+import zabra.storage.LogRecords;
 
 /** One server writes a directory, the other opens it: the same tree, sessions, zxid and digest. */
 final class DataDirectoryTest {
@@ -71,7 +74,7 @@ final class DataDirectoryTest {
                 server.stop();
                 server.start(writer, options);
                 server.stop();
-                removeLogs(server.versionDirectory());
+                remove(server.versionDirectory(), name -> name.startsWith("log."));
             } else {
                 server.kill();
             }
@@ -102,6 +105,44 @@ final class DataDirectoryTest {
                 session = Population.fill(server.port(), "/round" + round);
             }
         }
+    }
+
+    /** ZooKeeper leaves such a log after it has failed to join its leader. */
+    @Test
+    void bothOpenALogWithRepeatedTransactions() throws Exception {
+        ServerOptions options = options("");
+        try (ServerProcess server = ServerProcess.start(ServerKind.REFERENCE, directory, options)) {
+            Population.fill(server.port(), "/one");
+            SortedMap<String, String> written =
+                    TreeWalk.of(server.port(), ServerOptions.SUPER_AUTH);
+            server.kill();
+            Path log = server.versionDirectory().resolve("log.1");
+            byte[] repeated = twice(log);
+            for (ServerKind reader : List.of(ServerKind.underTest(), ServerKind.REFERENCE)) {
+                remove(server.versionDirectory(), name -> !name.equals("snapshot.0"));
+                Files.write(log, repeated);
+                server.start(reader, options);
+                assertThat(TreeWalk.of(server.port(), ServerOptions.SUPER_AUTH))
+                        .as(reader.name())
+                        .isEqualTo(written);
+                server.kill();
+            }
+        }
+    }
+
+    /** The bytes of a log that has all records of this one twice. */
+    private static byte[] twice(Path log) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        LogRecords.begin(out);
+        for (int copy = 0; copy < 2; copy++) {
+            try (LogRecords records =
+                    new LogRecords(Files.newInputStream(log), log.toString(), Files.size(log))) {
+                while (records.next()) {
+                    records.copyTo(out);
+                }
+            }
+        }
+        return out.toByteArray();
     }
 
     private static ServerOptions options(String compression) {
@@ -137,10 +178,10 @@ final class DataDirectoryTest {
                 .containsKey(root + "/null");
     }
 
-    private static void removeLogs(Path version) throws IOException {
+    private static void remove(Path version, Predicate<String> which) throws IOException {
         try (Stream<Path> files = Files.list(version)) {
             for (Path file : files.toList()) {
-                if (file.getFileName().toString().startsWith("log.")) {
+                if (which.test(file.getFileName().toString())) {
                     Files.delete(file);
                 }
             }
