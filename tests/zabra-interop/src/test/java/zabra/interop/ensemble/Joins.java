@@ -309,6 +309,9 @@ final class Joins implements AutoCloseable {
         boolean hasGap = new LogSince(member, 0).catchUps().contains(LogSince.CatchUp.SNAPSHOT);
         return Stream.of(result.output().strip().replace('\n', ' ').split("; "))
                 .filter(each -> !(hasGap && each.contains(" between them")))
+                // ZooKeeper's leader may name a snapshot after the start of its epoch. The files
+                // then cannot show that the log has the end of the previous epoch.
+                .filter(each -> !each.contains("00000000 came between them"))
                 .toList();
     }
 
