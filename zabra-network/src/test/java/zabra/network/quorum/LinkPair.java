@@ -18,7 +18,7 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /** A leader and a learner, and the two ends of the link between them. */
 record LinkPair(Server learner, PeerLink up, Server leader, PeerLink down) {
-    static final QuorumMessage HELLO = new FollowerInfo(0, LearnerInfo.of(1, 0));
+    static final QuorumMessage HELLO = new FollowerInfo(0, LearnerInfo.withRanges(1, 0));
 
     /** Servers 2 and 1, started for it. */
     static LinkPair make(TestEnsemble ensemble) {

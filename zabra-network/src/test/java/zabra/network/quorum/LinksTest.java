@@ -30,6 +30,7 @@ import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.InitialMessage;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumCodec;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.Diff;
@@ -182,6 +183,34 @@ class LinksTest {
                 link.send(proposal(zxid, 1 << 20));
                 leader.network().port().flush();
             }
+            assertThat(leader.inbox().next()).isEqualTo(new Closed(link));
+        }
+    }
+
+    @Test
+    void moreMayWaitForAZooKeeperThatJoins() throws IOException {
+        // Only a member gets more room.
+        ensemble.start(1);
+        Server leader = ensemble.start(2, TestEnsemble.options(10_000, 64, 1 << 20, 64 << 20));
+        try (Socket zooKeeper = leader.connectQuorum()) {
+            QuorumMessage hello = new QuorumMessage.FollowerInfo(0, LearnerInfo.of(1, 0));
+            zooKeeper.getOutputStream().write(bytes(hello));
+            PeerLink link = leader.inbox().next(Accepted.class).link();
+            int length = 0;
+            for (long zxid = 1; zxid <= 32; zxid++) {
+                link.send(proposal(zxid, 1 << 20));
+                length += bytes(proposal(zxid, 1 << 20)).length;
+            }
+            link.send(new QuorumMessage.UpToDate());
+            leader.network().port().flush();
+            assertThat(zooKeeper.getInputStream().readNBytes(length)).hasSize(length);
+
+            // The join is over, so the usual limit holds.
+            for (long zxid = 33; zxid <= 64; zxid++) {
+                link.send(proposal(zxid, 1 << 20));
+            }
+            leader.network().port().flush();
+            assertThat(leader.inbox().next()).isEqualTo(new Message(link, hello));
             assertThat(leader.inbox().next()).isEqualTo(new Closed(link));
         }
     }
