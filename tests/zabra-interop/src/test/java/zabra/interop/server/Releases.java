@@ -20,13 +20,16 @@ public final class Releases {
                     3.5.5 3.5.6 3.5.7 3.5.8 3.5.9 3.5.10
                     3.6.0 3.6.1 3.6.2 3.6.3 3.6.4
                     3.7.0 3.7.1 3.7.2
-                    3.8.0 3.8.1 3.8.2 3.8.3 3.8.4 3.8.5 3.8.6
+                    3.8.0 3.8.1 3.8.2 3.8.3 3.8.4 3.8.5 3.8.6 3.8.7
                     3.9.0 3.9.1 3.9.2 3.9.3 3.9.4 3.9.5 3.9.6 3.9.7
                     3.10.0
                     """
                             .split("\\s+"));
 
     private static final Path DIRECTORY = Path.of("target", "old-servers").toAbsolutePath();
+
+    /** Newer versions also read a release's parent POM, and Maven finds none for 3.8.7. */
+    private static final String PLUGIN = "org.apache.maven.plugins:maven-dependency-plugin:2.10";
 
     private Releases() {}
 
@@ -68,7 +71,7 @@ public final class Releases {
                 new ProcessBuilder(
                                 "../../bin/maven",
                                 "--batch-mode",
-                                "dependency:copy@release",
+                                PLUGIN + ":copy@release",
                                 "-Dfetched.release=" + release,
                                 "-Dfetched.directory=" + fetched)
                         .redirectErrorStream(true)
