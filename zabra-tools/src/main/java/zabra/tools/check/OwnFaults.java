@@ -14,24 +14,24 @@ final class OwnFaults {
     private record Fault(Pattern releases, String text, String advice) {}
 
     private static final String LOSES_WRITE = "can lose a write if it crashes while it joins";
-    private static final String FINISH = "Finish the migration soon.";
+    private static final String REPLACE = "Do not keep this version longer than you must.";
 
     private static final List<Fault> FAULTS =
             List.of(
-                    new Fault(Pattern.compile("3\\.5\\.[5-9]|3\\.6\\.[0-2]"), LOSES_WRITE, FINISH),
+                    new Fault(Pattern.compile("3\\.5\\.[5-9]|3\\.6\\.[0-2]"), LOSES_WRITE, REPLACE),
                     new Fault(
                             Pattern.compile(
                                     "3\\.5\\.10|3\\.6\\.[34]|3\\.[78]\\.\\d+|3\\.9\\.[0-2]"),
                             LOSES_WRITE
                                     + ", and may need several attempts to join a busy ZooKeeper"
                                     + " leader",
-                            FINISH
-                                    + " If you go back, switch the leader last. If it cannot"
-                                    + " rejoin, pause the writes."),
+                            REPLACE
+                                    + " If such a server stays out, pause the writes until it"
+                                    + " serves."),
                     new Fault(
                             Pattern.compile("3\\.9\\.3"),
                             "can leave writes out of the history that it sends as a leader",
-                            FINISH));
+                            REPLACE));
 
     private OwnFaults() {}
 
