@@ -60,32 +60,31 @@ final class OldZooKeeper {
 
     /** Returns the messages that ZooKeeper would send in the place of the server's message. */
     List<QuorumMessage> sends(Wire wire, QuorumMessage message) {
-        switch (message) {
+        return switch (message) {
             case FollowerInfo(long epoch, LearnerInfo info) -> {
-                join = Optional.of(new Join(wire));
-                reported.clear();
-                return List.of(new FollowerInfo(epoch, withoutAdditions(info)));
+                begin(Optional.of(new Join(wire)));
+                yield List.of(new FollowerInfo(epoch, withoutAdditions(info)));
             }
             case ObserverInfo(long epoch, LearnerInfo info) -> {
-                join = Optional.empty();
-                reported.clear();
-                return List.of(new ObserverInfo(epoch, withoutAdditions(info)));
+                begin(Optional.empty());
+                yield List.of(new ObserverInfo(epoch, withoutAdditions(info)));
             }
-            case Ack ack when join.filter(each -> each.wire == wire).isPresent() -> {
+            case Ack ack when join.filter(each -> each.wire.equals(wire)).isPresent() -> {
                 // The server's first acknowledgement is that of NEWLEADER.
                 List<QuorumMessage> acks = new ArrayList<>(join.get().historyAcks);
                 join.get().historyAcks.clear();
                 acks.add(dice.between(0, acks.size()), ack);
-                return acks;
+                yield acks;
             }
-            case PingReply(long zxid, List<SessionTouch> touches) -> {
-                return List.of(
-                        new PingReply(zxid, touches.stream().filter(this::hasAsked).toList()));
-            }
-            default -> {
-                return List.of(message);
-            }
-        }
+            case PingReply(long zxid, List<SessionTouch> touches) ->
+                    List.of(new PingReply(zxid, touches.stream().filter(this::hasAsked).toList()));
+            default -> List.of(message);
+        };
+    }
+
+    private void begin(Optional<Join> next) {
+        join = next;
+        reported.clear();
     }
 
     /** Whether the session has sent a new request. ZooKeeper reports no other session. */
