@@ -312,6 +312,8 @@ final class Joins implements AutoCloseable {
                 // ZooKeeper's leader may name a snapshot after the start of its epoch. The files
                 // then cannot show that the log has the end of the previous epoch.
                 .filter(each -> !each.contains("00000000 came between them"))
+                // ZooKeeper writes a snapshot under its final name, so a stop can leave a part.
+                .filter(each -> !each.matches(".*/snapshot\\.\\w+: .*the data ends early.*"))
                 .toList();
     }
 
