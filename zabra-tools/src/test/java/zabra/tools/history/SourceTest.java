@@ -91,6 +91,15 @@ final class SourceTest {
         assertThat(ScriptedServer.verifies(fresh)).isEqualTo(empty);
     }
 
+    @Test
+    void twoEpochsMayBeginBeforeTheFirstWrite(@TempDir Path fresh) throws IOException {
+        ScriptedServer member = new ScriptedServer(fresh, 0);
+        Files.copy(member.file("snapshot.0"), member.file("snapshot.100000000"));
+        Files.copy(member.file("snapshot.0"), member.file("snapshot.200000000"));
+        member.commit(0x200000001L, 0x200000002L);
+        assertThat(ScriptedServer.verifies(fresh)).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"snapshot.0", "log.1"})
     void aPurgeDuringTheVerificationIsNoDamage(String firstPurged) throws IOException {
