@@ -90,6 +90,10 @@ final class ServerSession implements AutoCloseable {
         try {
             return work.run(client());
         } catch (ClientException e) {
+            if (Connector.isLoginFailure(e)) {
+                // The server closes this connection, so the next request would only be lost.
+                close();
+            }
             throw translate(e);
         } catch (AdminException e) {
             throw e;
