@@ -152,6 +152,8 @@ final class RightsTest {
                 superPassword("=other"),
                 inJaas("a removed administrator", ADMINISTRATOR, "user_alice=secret"),
                 inJaas("a removed super user", "superUser=bob", "user_alice=secret"),
+                inJaas("a user behind //", ADMINISTRATOR, "user_alice=secret // user_bob=secret\n"),
+                inJaas("a user in /* */", ADMINISTRATOR, "user_alice=secret /* user_bob=secret */"),
                 inJaas("a changed password", ADMINISTRATOR, "user_alice=secret user_bob=other"),
                 inDirectory("a removed file", site -> Files.delete(site.home.resolve("users/bob"))),
                 inDirectory(
@@ -166,7 +168,20 @@ final class RightsTest {
                         site ->
                                 Files.writeString(
                                         site.home.resolve("trusted"),
-                                        Files.readString(site.home.resolve("certs/ca.crt")))));
+                                        Files.readString(site.home.resolve("certs/ca.crt")))),
+                new Source(
+                        "an authority behind #",
+                        Proof.CERTIFICATE,
+                        "bob",
+                        "load.administrators=x509:CN=bob",
+                        null,
+                        site ->
+                                Files.writeString(
+                                        site.home.resolve("trusted"),
+                                        Files.readString(site.home.resolve("other/ca.crt"))
+                                                        .replaceAll("(?m)^", "# ")
+                                                + Files.readString(
+                                                        site.home.resolve("certs/ca.crt")))));
     }
 
     @Test

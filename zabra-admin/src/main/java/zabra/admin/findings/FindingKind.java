@@ -835,6 +835,14 @@ public enum FindingKind {
             StopRule.BLOCKS,
             "a certificate is not valid yet",
             "Check the clock."),
+    CERTIFICATE_IGNORED(
+            "certificate-ignored",
+            Scope.CHECK,
+            Severity.WARNING,
+            StopRule.NONE,
+            "a block of a PEM file is indented or damaged, and [does not"
+                    + " count](tls.md#what-counts-in-a-pem-file)",
+            "Correct the block if you need its certificate or key. Otherwise delete the block."),
     CERTIFICATE_REFUSED(
             "certificate-refused",
             Scope.CHECK,

@@ -114,6 +114,7 @@ public final class Certificates implements AutoCloseable {
         for (TlsOptions options : ports) {
             all.put(options, new Followed(options));
         }
+        warnOfBlocks();
         warnOfExpiry();
     }
 
@@ -239,10 +240,31 @@ public final class Certificates implements AutoCloseable {
         if (!renewed.isEmpty() || (before == null) != (failed == null)) {
             afterChange.run();
         }
+        if (!renewed.isEmpty()) {
+            warnOfBlocks();
+        }
         renewed.forEach(each -> LOG.info("New connections use the renewed certificate {}", each));
         wrong.stream().filter(each -> !complaints.contains(each)).forEach(LOG::error);
         complaints = wrong;
         warnOfExpiry();
+    }
+
+    private void warnOfBlocks() {
+        all.values().stream()
+                .flatMap(port -> port.seen.warnings().stream())
+                .distinct()
+                .forEach(LOG::warn);
+    }
+
+    /**
+     * Names each block in the files of these ports that does not count, and is no plain comment.
+     */
+    public static Set<String> ignoredBlocks(Collection<TlsOptions> ports) throws TlsException {
+        Set<String> all = new LinkedHashSet<>();
+        for (TlsOptions options : ports) {
+            all.addAll(TlsFiles.read(options).warnings());
+        }
+        return all;
     }
 
     private boolean isAboutToEnd(Followed port) {

@@ -2,27 +2,21 @@ package zabra.network.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 
-/**
- * The certificates and keys in a text file, between lines {@code -----BEGIN …-----} and {@code
- * -----END …-----}. What stands around them, and blocks of another kind, mean nothing.
- */
-final class PemFile {
-    private static final Pattern BLOCK =
-            Pattern.compile(
-                    "-----BEGIN ([A-Z0-9 ]+)-----([^-]*+(?:-(?!----)[^-]*+)*+)-----END \\1-----");
+/** The certificates and keys in the {@link PemBlock blocks} of a text file. */
+public final class PemFile {
+    private static final Set<String> PLAIN = Set.of("CERTIFICATE", "X509 CERTIFICATE");
 
-    private final List<X509Certificate> certificates = new ArrayList<>();
+    private record Entry(X509Certificate certificate, Set<CertificateUse> uses) {}
+
+    private final List<Entry> entries = new ArrayList<>();
     private final List<PrivateKey> keys = new ArrayList<>();
 
     private PemFile() {}
@@ -31,45 +25,60 @@ final class PemFile {
      * @param password of encrypted keys; null to read only the certificates
      * @throws IOException where a block is damaged or a key cannot be decrypted
      */
-    static PemFile read(byte[] content, char[] password)
+    public static PemFile read(byte[] content, char[] password)
+            throws IOException, GeneralSecurityException {
+        return of(PemBlock.in(content, _ -> {}), password);
+    }
+
+    static PemFile of(List<PemBlock> blocks, char[] password)
             throws IOException, GeneralSecurityException {
         PemFile file = new PemFile();
-        Matcher block = BLOCK.matcher(new String(content, StandardCharsets.ISO_8859_1));
-        while (block.find()) {
-            String kind = block.group(1);
-            if (kind.endsWith("CERTIFICATE")) {
-                file.certificates.add(certificate(bytes(kind, block.group(2))));
-            } else if (kind.endsWith("PRIVATE KEY") && password != null) {
-                if (block.group(2).contains("ENCRYPTED")) {
+        for (PemBlock block : blocks) {
+            if (PLAIN.contains(block.kind()) || hasUses(block)) {
+                file.entries.add(entry(block));
+            } else if (isKey(block) && password != null) {
+                if (block.isEncrypted()) {
                     throw new IOException(
                             "its key is encrypted in an old format; convert it: openssl pkcs8"
                                     + " -topk8");
                 }
-                file.keys.add(PrivateKeys.read(kind, bytes(kind, block.group(2)), password));
+                file.keys.add(PrivateKeys.read(block.kind(), block.bytes(), password));
             }
         }
         return file;
     }
 
-    private static byte[] bytes(String kind, String text) throws IOException {
-        try {
-            return Base64.getMimeDecoder().decode(text);
-        } catch (IllegalArgumentException e) {
-            throw new IOException("the block " + kind + " is damaged", e);
-        }
+    /** Whether the block says for which uses its certificate is trusted. */
+    static boolean hasUses(PemBlock block) {
+        return block.kind().equals("TRUSTED CERTIFICATE");
     }
 
-    private static X509Certificate certificate(byte[] der) throws GeneralSecurityException {
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(der));
+    static boolean isKey(PemBlock block) {
+        return block.kind().endsWith("PRIVATE KEY");
+    }
+
+    private static Entry entry(PemBlock block) throws IOException, GeneralSecurityException {
+        ByteArrayInputStream in = new ByteArrayInputStream(block.bytes());
+        X509Certificate certificate =
+                (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+        return new Entry(
+                certificate,
+                CertificateUse.allowedBy(hasUses(block) ? in.readAllBytes() : new byte[0]));
     }
 
     List<X509Certificate> certificates() {
-        return certificates;
+        return entries.stream().map(Entry::certificate).toList();
     }
 
-    List<PrivateKey> keys() {
+    /** The certificates that the file does not exclude from any of these uses. */
+    public List<X509Certificate> certificatesFor(CertificateUse... uses) {
+        return entries.stream()
+                .filter(entry -> entry.uses.containsAll(List.of(uses)))
+                .map(Entry::certificate)
+                .toList();
+    }
+
+    public List<PrivateKey> keys() {
         return keys;
     }
 }

@@ -149,7 +149,8 @@ final class PrivateKeys {
         throw new IOException("the key does not name its curve; convert it: openssl pkcs8 -topk8");
     }
 
-    private static int length(ByteBuffer in) {
+    /** Reads the length of an element of DER. */
+    static int length(ByteBuffer in) {
         int length = in.get() & 0xff;
         if (length > 0x80) {
             int bytes = length & 0x7f;

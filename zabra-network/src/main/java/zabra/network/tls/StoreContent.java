@@ -1,7 +1,6 @@
 package zabra.network.tls;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -20,6 +19,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import zabra.storage.EditedLines;
 
 /**
@@ -30,13 +30,20 @@ final class StoreContent {
     private static final String BARE_KEY =
             "it has a key without a certificate; put the certificate into the same file";
 
+    private static final int WARNINGS_MAX = 8;
+
     private final StoreOptions options;
     private final byte[] bytes;
+
+    /** The file with the key; no bytes unless the key has a file of its own. */
+    private final byte[] keyBytes;
+
     private final char[] password;
 
-    private StoreContent(StoreOptions options, byte[] bytes, char[] password) {
+    private StoreContent(StoreOptions options, byte[] bytes, byte[] keyBytes, char[] password) {
         this.options = options;
         this.bytes = bytes;
+        this.keyBytes = keyBytes;
         this.password = password;
     }
 
@@ -53,7 +60,7 @@ final class StoreContent {
             }
         }
         return new StoreContent(
-                options, read(options, options.file(), "it"), password.toCharArray());
+                options, read(options, options.file(), "it"), new byte[0], password.toCharArray());
     }
 
     /**
@@ -62,22 +69,43 @@ final class StoreContent {
      */
     static StoreContent readWithKey(StoreOptions options) throws TlsException {
         StoreContent content = read(options);
-        Path key = options.keyFile().orElseGet(() -> keyBeside(options.file()));
+        Path key = keyFile(options);
         if (!StoreType.isPem(content.bytes)
-                || StoreType.hasKey(content.bytes)
+                || content.blocks(_ -> {}).stream().anyMatch(PemFile::isKey)
                 || (options.keyFile().isEmpty() && !Files.exists(key))) {
             return content;
         }
-        ByteArrayOutputStream both = new ByteArrayOutputStream();
-        both.writeBytes(content.bytes);
-        both.write('\n');
-        both.writeBytes(read(options, key, "its key " + key));
-        return new StoreContent(options, both.toByteArray(), content.password);
+        return new StoreContent(
+                options, content.bytes, read(options, key, "its key " + key), content.password);
     }
 
-    private static Path keyBeside(Path certificate) {
-        String name = certificate.getFileName().toString();
-        return certificate.resolveSibling(name.replaceFirst("(\\.[^.]*)?$", ".key"));
+    private static Path keyFile(StoreOptions options) {
+        String name = options.file().getFileName().toString().replaceFirst("(\\.[^.]*)?$", ".key");
+        return options.keyFile().orElseGet(() -> options.file().resolveSibling(name));
+    }
+
+    private List<PemBlock> blocks(Consumer<String> warnings) {
+        List<PemBlock> all = new ArrayList<>(PemBlock.in(bytes, warnings));
+        all.addAll(
+                PemBlock.in(
+                        keyBytes, text -> warnings.accept("in " + keyFile(options) + ", " + text)));
+        return all;
+    }
+
+    /** Names each block of a text file that does not count, and is no plain comment. */
+    List<String> warnings() {
+        List<String> all = new ArrayList<>();
+        blocks(text -> all.add(options.file() + ": " + text));
+        return all.stream().limit(WARNINGS_MAX).toList();
+    }
+
+    /**
+     * The failure of a store that lacks something. A block that does not count may be the cause.
+     */
+    private TlsException lacks(String what) {
+        List<String> causes = new ArrayList<>();
+        blocks(causes::add);
+        return wrong(causes.isEmpty() ? what : causes.getFirst() + ". So " + what);
     }
 
     private static byte[] read(StoreOptions options, Path file, String what) throws TlsException {
@@ -93,7 +121,9 @@ final class StoreContent {
     }
 
     boolean isSameAs(StoreContent other) {
-        return Arrays.equals(bytes, other.bytes) && Arrays.equals(password, other.password);
+        return Arrays.equals(bytes, other.bytes)
+                && Arrays.equals(keyBytes, other.keyBytes)
+                && Arrays.equals(password, other.password);
     }
 
     char[] password() {
@@ -106,7 +136,7 @@ final class StoreContent {
 
     /** The server's own: at least one key with the certificates that belong to it. */
     KeyStore keys() throws TlsException {
-        KeyStore store = store(true);
+        KeyStore store = store(this::keysOfPem);
         boolean bareKey = false;
         try {
             for (String alias : Collections.list(store.aliases())) {
@@ -125,7 +155,7 @@ final class StoreContent {
         if (bareKey) {
             throw wrong(BARE_KEY);
         }
-        throw wrong(
+        throw lacks(
                 "it has no private key; add the server's key to it, or put the key beside it, into"
                         + " a file whose name ends with .key");
     }
@@ -142,11 +172,24 @@ final class StoreContent {
         return store;
     }
 
-    /** The certificates to believe. */
-    List<X509Certificate> trusted() throws TlsException {
+    /** Whether {@link #trusted} may depend on the use. */
+    boolean hasUses() {
+        return blocks(_ -> {}).stream().anyMatch(PemFile::hasUses);
+    }
+
+    /** The certificates to believe for this use. It is empty only if another use has some. */
+    List<X509Certificate> trusted(CertificateUse use) throws TlsException {
+        List<X509Certificate> all = certificates(use);
+        if (all.isEmpty() && certificates(use.other()).isEmpty()) {
+            throw lacks("it has no certificate; add those of the authorities to trust");
+        }
+        return all;
+    }
+
+    private List<X509Certificate> certificates(CertificateUse use) throws TlsException {
         List<X509Certificate> all = new ArrayList<>();
         try {
-            KeyStore store = store(false);
+            KeyStore store = store(empty -> trustedOfPem(empty, use));
             for (String alias : Collections.list(store.aliases())) {
                 // The JDK also trusts certificates for which the store has a key.
                 if (store.getCertificate(alias) instanceof X509Certificate certificate) {
@@ -156,16 +199,17 @@ final class StoreContent {
         } catch (KeyStoreException e) {
             throw broken(e);
         }
-        if (all.isEmpty()) {
-            throw wrong("it has no certificate; add those of the authorities to trust");
-        }
         return all;
     }
 
-    private KeyStore store(boolean withKeys) throws TlsException {
+    private interface PemEntries {
+        void addTo(KeyStore empty) throws IOException, GeneralSecurityException;
+    }
+
+    private KeyStore store(PemEntries ofText) throws TlsException {
         StoreType type = options.type().orElseGet(() -> StoreType.of(options.file(), bytes));
         try {
-            return type == StoreType.PEM ? ofPem(withKeys) : ofBinary(type);
+            return type == StoreType.PEM ? ofPem(ofText) : ofBinary(type);
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             // The JDK's parsers also throw unchecked exceptions for damaged files.
 
@@ -212,28 +256,35 @@ final class StoreContent {
         return false;
     }
 
-    private KeyStore ofPem(boolean withKeys) throws IOException, GeneralSecurityException {
-        PemFile pem = PemFile.read(bytes, withKeys ? password : null);
+    private static KeyStore ofPem(PemEntries entries) throws IOException, GeneralSecurityException {
         // The store stays in memory. PKCS12 would derive a key from the password for each access.
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        if (withKeys && !pem.keys().isEmpty()) {
+        entries.addTo(store);
+        return store;
+    }
+
+    private void keysOfPem(KeyStore store) throws IOException, GeneralSecurityException {
+        PemFile pem = PemFile.of(blocks(_ -> {}), password);
+        if (!pem.keys().isEmpty()) {
             PrivateKey key = pem.keys().getFirst();
             List<X509Certificate> chain = chain(key, pem.certificates());
             store.setKeyEntry("key", key, password, chain.toArray(Certificate[]::new));
-        } else {
-            for (X509Certificate certificate : pem.certificates()) {
-                store.setCertificateEntry("certificate " + store.size(), certificate);
-            }
         }
-        return store;
+    }
+
+    private void trustedOfPem(KeyStore store, CertificateUse use)
+            throws IOException, GeneralSecurityException {
+        for (X509Certificate certificate : PemFile.read(bytes, null).certificatesFor(use)) {
+            store.setCertificateEntry("certificate " + store.size(), certificate);
+        }
     }
 
     /** The server's own certificate, then who signed each. Others in the file are left out. */
     private List<X509Certificate> chain(PrivateKey key, List<X509Certificate> certificates)
             throws GeneralSecurityException, TlsException {
         if (certificates.isEmpty()) {
-            throw wrong(BARE_KEY);
+            throw lacks(BARE_KEY);
         }
         X509Certificate own = certificates.getFirst();
         for (X509Certificate one : certificates) {

@@ -40,9 +40,4 @@ public enum StoreType {
     static boolean isPem(byte[] content) {
         return new String(content, StandardCharsets.ISO_8859_1).contains("-----BEGIN ");
     }
-
-    /** Whether there is a key in such text. */
-    static boolean hasKey(byte[] pem) {
-        return new String(pem, StandardCharsets.ISO_8859_1).contains("PRIVATE KEY-----");
-    }
 }

@@ -144,18 +144,25 @@ public final class TlsContext {
 
     static TlsContext of(TlsOptions options, TlsFiles files, LongSupplier nanos)
             throws TlsException {
-        Direction incoming = direction(options, files.incoming());
-        boolean same = files.outgoing().isSameAs(files.incoming());
+        Direction incoming = direction(options, files.incoming(), CertificateUse.CLIENTS);
+        boolean same =
+                files.outgoing().isSameAs(files.incoming())
+                        && files.incoming().trusted().filter(StoreContent::hasUses).isEmpty();
         return new TlsContext(
-                options, incoming, same ? incoming : direction(options, files.outgoing()), nanos);
+                options,
+                incoming,
+                same ? incoming : direction(options, files.outgoing(), CertificateUse.SERVERS),
+                nanos);
     }
 
-    private static Direction direction(TlsOptions options, TlsFiles.Stores files)
-            throws TlsException {
+    private static Direction direction(
+            TlsOptions options, TlsFiles.Stores files, CertificateUse use) throws TlsException {
         KeyStore keys = files.keys().keys();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            PeerTrust trust = new PeerTrust(trust(options, files), options.names());
+            PeerTrust trust =
+                    new PeerTrust(
+                            trust(files.trusted(), use, options.revocation()), options.names());
             KeyStore unlocked = forHandshakes(keys, files.keys().password());
             context.init(keyManagers(unlocked), new TrustManager[] {trust}, null);
             context.getServerSessionContext().setSessionTimeout(RESUMPTION_SECONDS);
@@ -174,11 +181,14 @@ public final class TlsContext {
      */
     public static SSLContext anonymous(Optional<StoreOptions> trusted) throws TlsException {
         try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(
-                    trusted.isEmpty() ? null : store(StoreContent.read(trusted.get()).trusted()));
+            Optional<StoreContent> content =
+                    trusted.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(StoreContent.read(trusted.get()));
+            TrustManager trust =
+                    trust(content, CertificateUse.SERVERS, TlsOptions.Revocation.UNCHECKED);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, factory.getTrustManagers(), null);
+            context.init(null, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new TlsException("TLS cannot be set up: " + e, e);
@@ -210,16 +220,21 @@ public final class TlsContext {
         return copy;
     }
 
-    private static X509ExtendedTrustManager trust(TlsOptions options, TlsFiles.Stores files)
+    private static X509ExtendedTrustManager trust(
+            Optional<StoreContent> trusted, CertificateUse use, TlsOptions.Revocation revocation)
             throws TlsException, GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(files.trusted().isEmpty() ? null : store(files.trusted().get().trusted()));
-        if (options.revocation() != TlsOptions.Revocation.UNCHECKED) {
+        KeyStore authorities = trusted.isEmpty() ? null : store(trusted.get().trusted(use));
+        if (authorities != null && authorities.size() == 0) {
+            return new NoTrust();
+        }
+        factory.init(authorities);
+        if (revocation != TlsOptions.Revocation.UNCHECKED) {
             X509ExtendedTrustManager plain =
                     (X509ExtendedTrustManager) factory.getTrustManagers()[0];
             factory.init(
                     new CertPathTrustManagerParameters(
-                            revocable(List.of(plain.getAcceptedIssuers()), options.revocation())));
+                            revocable(List.of(plain.getAcceptedIssuers()), revocation)));
         }
         return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }

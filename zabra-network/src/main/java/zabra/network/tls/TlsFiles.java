@@ -1,6 +1,8 @@
 package zabra.network.tls;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The files of a port's TLS as they were at one moment. */
 record TlsFiles(Stores incoming, Stores outgoing) {
@@ -29,6 +31,15 @@ record TlsFiles(Stores incoming, Stores outgoing) {
         return new TlsFiles(
                 Stores.read(options.keys(), options.serverTrusted().or(options::trusted)),
                 Stores.read(options.clientKeys().orElse(options.keys()), options.trusted()));
+    }
+
+    /** Names each block of a text file that does not count, and is no plain comment. */
+    List<String> warnings() {
+        return Stream.of(incoming, outgoing)
+                .flatMap(each -> Stream.concat(Stream.of(each.keys), each.trusted.stream()))
+                .flatMap(store -> store.warnings().stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the files of the same options have not changed. */

@@ -50,7 +50,7 @@ public final class PemFuzzTest {
         Files.write(file, pem(input));
         StoreContent content = StoreContent.read(TestStores.store("store", file, PASSWORD));
         try {
-            content.trusted();
+            content.trusted(CertificateUse.CLIENTS);
             content.keys();
         } catch (TlsException e) {
             assertThat(e.getMessage()).startsWith("store=");

@@ -195,10 +195,13 @@ final class StoreContentTest {
     @Test
     void trustsEveryCertificateOfAStore() throws Exception {
         Path file = stores.write("trust.pem", CERTIFICATE + stores.authority().getCertificatePEM());
-        assertThat(StoreContent.read(TestStores.store("k", file, "")).trusted()).hasSize(2);
+        assertThat(
+                        StoreContent.read(TestStores.store("k", file, ""))
+                                .trusted(CertificateUse.CLIENTS))
+                .hasSize(2);
         assertThatThrownBy(() ->
                         StoreContent.read(TestStores.store("k", stores.write("e.pem", ""), ""))
-                                .trusted())
+                                .trusted(CertificateUse.CLIENTS))
                 .hasMessageContaining("it has no certificate; add those of the authorities");
     }
 }

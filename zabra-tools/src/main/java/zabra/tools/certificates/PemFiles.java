@@ -3,23 +3,21 @@ package zabra.tools.certificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
+import java.security.InvalidKeyException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import zabra.network.tls.CertificateUse;
+import zabra.network.tls.PemFile;
 import zabra.storage.DurableFiles;
 import zabra.storage.EditedLines;
 
@@ -30,26 +28,26 @@ final class PemFiles {
 
     private PemFiles() {}
 
-    /** At least one. */
+    /** At least one. It leaves out those with limited uses, because {@link #write} drops limits. */
     static List<X509Certificate> readCertificates(Path file)
             throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(file)) {
-            List<X509Certificate> all =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
-            if (all.isEmpty()) {
-                throw new CertificateException(file + " is empty");
-            }
-            return all;
+        List<X509Certificate> all = read(file, null).certificatesFor(CertificateUse.values());
+        if (all.isEmpty()) {
+            throw new CertificateException(file + " has no certificate");
         }
+        return all;
     }
 
     static PrivateKey readKey(Path file) throws IOException, GeneralSecurityException {
-        byte[] encoded =
-                Base64.getMimeDecoder()
-                        .decode(EditedLines.text(file).replaceAll("-----.*-----", ""));
-        return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded));
+        return read(file, new char[0]).keys().stream()
+                .filter(ECPrivateKey.class::isInstance)
+                .findFirst()
+                .orElseThrow(() -> new InvalidKeyException(file + " has no EC key"));
+    }
+
+    private static PemFile read(Path file, char[] password)
+            throws IOException, GeneralSecurityException {
+        return PemFile.read(EditedLines.text(file).getBytes(UTF_8), password);
     }
 
     static void write(Path file, List<X509Certificate> certificates)

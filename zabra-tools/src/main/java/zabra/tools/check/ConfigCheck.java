@@ -101,6 +101,9 @@ final class ConfigCheck {
                     .forEach(each -> validity(each, Certificates.describe(each)));
             ConfigSummary.signers(config)
                     .forEach(each -> validity(each, Certificates.describeSigner(each)));
+            for (String block : Certificates.ignoredBlocks(config.tlsPorts())) {
+                report.add(FindingKind.CERTIFICATE_IGNORED.found(block + "."));
+            }
             for (String fault : ConfigSummary.faults(config)) {
                 report.add(FindingKind.CERTIFICATE_REFUSED.found(fault));
             }
