@@ -146,6 +146,12 @@ public final class AccessCommand extends Subcommand {
         return !report.isJson() && (action == Action.SUGGEST || action == Action.RULES);
     }
 
+    private String readRules(Path file) throws IOException {
+        String rules = RuleFile.read(file);
+        RuleFile.warnings(rules).forEach(warning -> report.warn(file + ": " + warning));
+        return rules;
+    }
+
     @Override
     protected int run() throws IOException, InterruptedException {
         checkOptions();
@@ -154,12 +160,10 @@ public final class AccessCommand extends Subcommand {
         AccessViews views = new AccessViews(report, line);
         List<Id> identities = clients.stream().map(this::identity).toList();
         if (rulesFile != null) {
-            return views.explain(RuleFile.read(rulesFile), operand, identities);
+            return views.explain(readRules(rulesFile), operand, identities);
         }
         String rules =
-                operand.isEmpty() || action == Action.EXPLAIN
-                        ? ""
-                        : RuleFile.read(Path.of(operand));
+                operand.isEmpty() || action == Action.EXPLAIN ? "" : readRules(Path.of(operand));
         AccessChanges changes = new AccessChanges(report, line);
         connection.requireOneTarget();
         return new Connections(connection)

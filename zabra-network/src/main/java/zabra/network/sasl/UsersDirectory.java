@@ -80,6 +80,12 @@ public final class UsersDirectory {
                             + file
                             + " begins or ends with a space, which is a part of the password.");
         }
+        if (password.startsWith("# ")) {
+            warnings.accept(
+                    file
+                            + " has no comments, so the sign # is a part of the password. To remove"
+                            + " the user, delete the file.");
+        }
         return password;
     }
 }

@@ -42,6 +42,15 @@ final class UsersDirectoryTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"# secret", "#secret"})
+    void aPasswordThatLooksLikeACommentStaysAPassword(String password) throws IOException {
+        Path users = Files.createDirectory(directory.resolve("users"));
+        Files.writeString(users.resolve("alice"), password);
+        assertThat(users(users)).containsEntry("alice", password);
+        assertThat(warnings).hasSize(password.contains(" ") ? 1 : 0);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "\n", "hidden\nhidden", "hiddenü"})
     void aFileWithoutOnePasswordIsRefusedAndNotShown(String text) throws IOException {
         Files.writeString(directory.resolve("alice"), text, StandardCharsets.ISO_8859_1);

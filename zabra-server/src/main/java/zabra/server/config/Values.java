@@ -278,11 +278,18 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                 .orNothing();
     }
 
-    /** Semicolons separate them, because the names of certificates have commas. */
+    /**
+     * Semicolons separate them, because the names of certificates have commas. An identity behind a
+     * comment sign gets no right. The comment itself stays a part of a name, and causes a warning.
+     */
     static Values<List<Id>> identities() {
         return new Values<List<Id>>(
                         text ->
-                                Stream.of(text.split(";", -1))
+                                Stream.of(
+                                                text.replaceFirst(
+                                                                "(?s)(\\s#(?:\\s[^;]*|[a-z0-9]+:[^;]*)?);.*",
+                                                                "$1")
+                                                        .split(";", -1))
                                         .filter(part -> !part.isBlank())
                                         .map(Values::identity)
                                         .toList(),

@@ -3,10 +3,12 @@ package zabra.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.protocol.Id;
 import zabra.tree.acl.DigestAuthProvider;
 
 final class IdentityWarningsTest {
@@ -35,6 +37,31 @@ final class IdentityWarningsTest {
         assertThat(String.join("\n", new ReadConfig(directory).lines(line).strict().warnings()))
                 .contains(why)
                 .doesNotContain("hush");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    sasl:a;sasl:b #;sasl:old             | false
+                    sasl:a;sasl:b # was sasl:c;sasl:old  | false
+                    sasl:a;sasl:b #sasl:c;sasl:old       | false
+                    sasl:a;x509:CN=Team #1;sasl:old      | true
+                    """)
+    void anAdministratorBehindACommentSignHasNoRight(String list, boolean hasRight) {
+        List<String> names =
+                new ReadConfig(directory)
+                                .lines("load.administrators=" + list)
+                                .loaded()
+                                .config()
+                                .monitor()
+                                .administrators()
+                                .stream()
+                                .map(Id::id)
+                                .toList();
+        assertThat(names).contains("a");
+        assertThat(names.contains("old")).isEqualTo(hasRight);
     }
 
     @Test

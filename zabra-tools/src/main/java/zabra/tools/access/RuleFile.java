@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import zabra.peer.access.RuleText;
 import zabra.storage.EditedLines;
 
@@ -11,6 +14,8 @@ import zabra.storage.EditedLines;
 public final class RuleFile {
     /** The widest encoding has four bytes for a character. */
     private static final long FILE_BYTES_MAX = 4L * RuleText.BYTES_MAX;
+
+    private static final Pattern HIDDEN_HEADING = Pattern.compile("#+\\s*\\[[\\w.-]+](\\s.*)?");
 
     private RuleFile() {}
 
@@ -45,6 +50,35 @@ public final class RuleFile {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
         return rules;
+    }
+
+    /**
+     * Names each heading that is a comment although lines of its block are not. Those lines belong
+     * to the block before, so the clients of both blocks get the permissions of both.
+     */
+    public static List<String> warnings(String rules) {
+        List<String> warnings = new ArrayList<>();
+        int number = 0;
+        int hiddenHeading = 0;
+        boolean blockHasLines = false;
+        for (String line : rules.lines().toList()) {
+            number++;
+            if (line.startsWith("[")) {
+                hiddenHeading = 0;
+                blockHasLines = false;
+            } else if (blockHasLines && HIDDEN_HEADING.matcher(line).matches()) {
+                hiddenHeading = number;
+            } else if (line.matches("(client|subtree|znode)\\b.*")) {
+                if (hiddenHeading > 0) {
+                    warnings.add(
+                            "line %d belongs to the block before line %d, because that heading is a comment. To switch a block off, put # before each of its lines"
+                                    .formatted(number, hiddenHeading));
+                }
+                hiddenHeading = 0;
+                blockHasLines = true;
+            }
+        }
+        return warnings;
     }
 
     private static IOException tooLong(Path file) {
