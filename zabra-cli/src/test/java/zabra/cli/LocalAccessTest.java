@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
+import zabra.network.client.SocketFile;
 import zabra.server.ZabraServer;
 import zabra.server.serving.ports.LocalAccess;
 import zabra.server.telemetry.audit.AuditLog;
@@ -166,7 +167,7 @@ final class LocalAccessTest {
         Path copy = home.resolve("copy");
         try (Stream<Path> files = Files.walk(data)) {
             for (Path each : files.toList()) {
-                assertThat(LocalAccess.isSocket(each)).isFalse();
+                assertThat(SocketFile.at(each)).isEmpty();
                 Files.copy(each, copy.resolve(data.relativize(each)));
             }
         }

@@ -636,7 +636,7 @@ public final class ZabraServer implements AutoCloseable {
         if (config.monitor().localAccess()) {
             LocalAccess.open(
                             listener,
-                            config.dirs().data(),
+                            config.dirs(),
                             events.audit(),
                             new LocalEntrance(dispatcher)::answer)
                     .ifPresent(parts::push);

@@ -9,7 +9,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LineBasedFrameDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
 import zabra.network.threads.Work;
 import zabra.network.timer.ChannelTimer;
 
@@ -25,14 +24,12 @@ final class LocalGreeting extends ChannelInboundHandlerAdapter {
     private static final Duration LIFETIME = Duration.ofSeconds(30);
 
     private final ClientListener listener;
-    private final Runnable onClient;
-    private final UnaryOperator<String> calls;
+    private final LocalSocket.Service service;
     private boolean isClient;
 
-    LocalGreeting(ClientListener listener, Runnable onClient, UnaryOperator<String> calls) {
+    LocalGreeting(ClientListener listener, LocalSocket.Service service) {
         this.listener = listener;
-        this.onClient = onClient;
-        this.calls = calls;
+        this.service = service;
     }
 
     @Override
@@ -53,7 +50,7 @@ final class LocalGreeting extends ChannelInboundHandlerAdapter {
         byte first = bytes.getByte(bytes.readerIndex());
         isClient = first != LocalSocket.CALL.charAt(0);
         if (!Character.isLowerCase(first)) {
-            onClient.run();
+            service.onClient().run();
         }
         if (isClient) {
             listener.serve(context.channel(), false, LocalSocket.identities());
@@ -83,11 +80,16 @@ final class LocalGreeting extends ChannelInboundHandlerAdapter {
                 return;
             }
             answering = true;
-            Work.REPORT.execute(() -> answer(context, text.substring(LocalSocket.CALL.length())));
+            if (text.equals(LocalSocket.WHOSE)) {
+                answer(context, text + service.directory());
+            } else {
+                String request = text.substring(LocalSocket.CALL.length());
+                Work.REPORT.execute(() -> answer(context, service.calls().apply(request)));
+            }
         }
 
-        private void answer(ChannelHandlerContext context, String request) {
-            byte[] reply = calls.apply(request).getBytes(StandardCharsets.UTF_8);
+        private void answer(ChannelHandlerContext context, String text) {
+            byte[] reply = text.getBytes(StandardCharsets.UTF_8);
             if (context.channel().isActive()) {
                 context.writeAndFlush(Unpooled.wrappedBuffer(reply))
                         .addListener(ChannelFutureListener.CLOSE);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import jdk.net.ExtendedSocketOptions;
@@ -32,6 +33,21 @@ public final class LocalSocket implements AutoCloseable {
     /** A call without a session is one line that begins so. No four-letter word begins with z. */
     public static final String CALL = "zabra ";
 
+    /**
+     * This line asks for the server's directory. The answer is the same text and {@link
+     * Service#directory}.
+     */
+    public static final String WHOSE = CALL + "directory?";
+
+    /**
+     * What the server offers at its socket.
+     *
+     * @param directory tells the data directory from all others
+     * @param onClient runs on a lane for each connection that wants a session
+     * @param calls answers each call that has no session. It may block
+     */
+    public record Service(String directory, Runnable onClient, UnaryOperator<String> calls) {}
+
     private static final Logger LOG = LoggerFactory.getLogger(LocalSocket.class);
 
     /** Linux allows 107, and macOS 103. */
@@ -43,25 +59,20 @@ public final class LocalSocket implements AutoCloseable {
     private static final Path STATUS = Path.of("/proc/self/status");
 
     private final Channel listening;
+    private final SocketFile file;
 
-    private LocalSocket(Channel listening) {
+    private LocalSocket(Channel listening, SocketFile file) {
         this.listening = listening;
+        this.file = file;
     }
 
-    /**
-     * Opens the socket at a file that does not exist yet.
-     *
-     * @param onClient runs on a lane for each connection that wants a session
-     * @param calls answers each call that has no session. It may block
-     */
-    public static LocalSocket open(
-            ClientListener listener, Path file, Runnable onClient, UnaryOperator<String> calls)
+    /** Opens the socket at a file that does not exist yet. */
+    public static LocalSocket open(ClientListener listener, Path file, Service service)
             throws IOException {
         if (file.toString().getBytes(StandardCharsets.UTF_8).length > PATH_BYTES_MAX) {
             throw new IOException("the path is longer than " + PATH_BYTES_MAX + " bytes");
         }
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            // Netty would delete it.
             throw new IOException("another file has this name");
         }
         int uid = ownUid();
@@ -70,24 +81,25 @@ public final class LocalSocket implements AutoCloseable {
                         new ConnectionOptions(
                                 0, CONNECTIONS_MAX, 0, 0, ConnectionThrottle.Options.OFF),
                         Integer.MAX_VALUE);
-        LocalSocket socket =
-                new LocalSocket(
-                        listener.bindLocal(
-                                file,
-                                List.of(new Guard(file, uid), limits),
-                                accepted ->
-                                        accepted.pipeline()
-                                                .addLast(
-                                                        new LocalGreeting(
-                                                                listener, onClient, calls))));
+        // Netty deletes the name that it has bound, also if another server has that name by then.
+        Path fresh = file.resolveSibling(".z%08x".formatted(ThreadLocalRandom.current().nextInt()));
+        Channel listening =
+                listener.bindLocal(
+                        fresh,
+                        List.of(new Guard(file, uid), limits),
+                        accepted ->
+                                accepted.pipeline().addLast(new LocalGreeting(listener, service)));
         try {
-            if (!isOwn(file)) {
+            if (!isOwn(fresh)) {
                 throw new IOException("the file system gives it to another user");
             }
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-            return socket;
+            Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-------"));
+            SocketFile made =
+                    SocketFile.at(fresh).orElseThrow(() -> new IOException("it has disappeared"));
+            Files.move(fresh, file);
+            return new LocalSocket(listening, new SocketFile(file, made.key(), made.made()));
         } catch (IOException | RuntimeException e) {
-            socket.close();
+            listening.close().awaitUninterruptibly();
             throw e;
         }
     }
@@ -116,9 +128,19 @@ public final class LocalSocket implements AutoCloseable {
         throw new IOException(STATUS + " names no user");
     }
 
-    /** Removes the file. Clients stay connected. */
+    /** False after somebody has deleted or replaced the socket's file. */
+    public boolean isInPlace() {
+        return file.isInPlace();
+    }
+
+    /** Removes the file, unless another server has taken its name. Clients stay connected. */
     @Override
     public void close() {
+        try {
+            file.delete();
+        } catch (IOException e) {
+            LOG.warn("Cannot delete the socket {}: {}", file.path(), e.toString());
+        }
         listening.close().awaitUninterruptibly();
     }
 

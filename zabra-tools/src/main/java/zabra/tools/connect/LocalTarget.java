@@ -3,9 +3,10 @@ package zabra.tools.connect;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -15,7 +16,6 @@ import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Call;
 import zabra.admin.operations.Operations;
 import zabra.admin.reports.NextFlags;
-import zabra.admin.survey.Survey;
 import zabra.client.ConnectString;
 import zabra.network.client.LocalSocket;
 import zabra.server.config.DataDirs;
@@ -31,10 +31,10 @@ public final class LocalTarget {
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
-    private final Path socket;
+    private final ProvenSocket socket;
     private final Path dataDir;
 
-    private LocalTarget(Path socket, Path dataDir) {
+    private LocalTarget(ProvenSocket socket, Path dataDir) {
         this.dataDir = dataDir;
         this.socket = socket;
     }
@@ -82,7 +82,8 @@ public final class LocalTarget {
         if (!Files.exists(lock)) {
             return Optional.empty();
         }
-        Optional<LocalTarget> found = find(LocalAccess.TEMPORARY, dirs, timeoutMillis);
+        List<IOException> problems = new ArrayList<>();
+        Optional<LocalTarget> found = find(LocalAccess.TEMPORARY, dirs, timeoutMillis, problems);
         if (found.isPresent()) {
             return found;
         }
@@ -99,51 +100,52 @@ public final class LocalTarget {
         if (process.isEmpty()) {
             return Optional.empty();
         }
-        // A service may have a /tmp of its own.
-        return Optional.of(
-                find(Path.of("/proc/" + process.getAsLong() + "/root/tmp"), dirs, timeoutMillis)
-                        .orElseThrow(() ->
-                                new IOException(
-                                        "the server of "
-                                                + dirs.data()
-                                                + " offers no local access here. It may still be"
-                                                + " starting, have local.access=false, be an older"
-                                                + " release, or run as another user or in another"
-                                                + " container. See its log, or use --server with a"
-                                                + " login")));
+        // A service may have a /tmp of its own. A silent server would only be silent again.
+        Path own = Path.of("/proc/" + process.getAsLong() + "/root/tmp");
+        if (problems.stream().noneMatch(AdminException.class::isInstance)) {
+            found = find(own, dirs, timeoutMillis, problems);
+        }
+        if (found.isPresent()) {
+            return found;
+        }
+        throw problems.isEmpty()
+                ? new IOException(
+                        "the server of "
+                                + dirs.data()
+                                + " offers no local access here. It may still be starting, have"
+                                + " local.access=false, be an older release, or run as another user"
+                                + " or in another container. See its log, or use --server with a"
+                                + " login")
+                : problems.getFirst();
     }
 
-    private static Optional<LocalTarget> find(Path temporary, DataDirs dirs, int timeoutMillis)
+    /**
+     * @param problems gets why the server at a socket is of no use. The next socket may still be
+     *     the right one
+     */
+    private static Optional<LocalTarget> find(
+            Path temporary, DataDirs dirs, int timeoutMillis, List<IOException> problems)
             throws IOException {
-        for (Path socket : LocalAccess.places(temporary, dirs.data())) {
-            LocalTarget target = new LocalTarget(socket, dirs.data());
-            if (target.isListening(timeoutMillis)) {
-                return Optional.of(target);
+        for (Path place : LocalAccess.places(temporary, dirs.data())) {
+            ProvenSocket socket = new ProvenSocket(place, dirs, timeoutMillis);
+            try {
+                var _ = socket.file();
+                return Optional.of(new LocalTarget(socket, dirs.data()));
+            } catch (IOException e) {
+                if (!(e instanceof ConnectException || e.getCause() instanceof ConnectException)) {
+                    problems.add(
+                            e instanceof AdminException silence ? unanswered(socket, silence) : e);
+                }
             }
         }
         return Optional.empty();
     }
 
-    /**
-     * Returns false without a socket of this user, and for that of a killed server. Fails if the
-     * server refuses this process. Otherwise a server answers the word, even if that is not
-     * allowed.
-     */
-    private boolean isListening(int timeoutMillis) throws IOException {
-        try {
-            if (!exchange("ruok", timeoutMillis).isEmpty()) {
-                return true;
-            }
-        } catch (AdminException e) {
-            if (e.getCause() instanceof ConnectException) {
-                return false;
-            }
-            throw e;
-        }
-        throw new IOException(
-                "the server refuses the connection at "
-                        + socket
-                        + ", and its log says why. Run this as its user, in its container");
+    private static AdminException unanswered(ProvenSocket socket, AdminException failure) {
+        return new AdminException(
+                AdminException.Kind.NO_ANSWER,
+                "the server does not answer at " + socket + ": " + failure.getMessage(),
+                failure.getCause());
     }
 
     /**
@@ -168,29 +170,10 @@ public final class LocalTarget {
 
     /** Sends a text, and returns all that the server answers. That is nothing if it hangs up. */
     String exchange(String text, int timeoutMillis) throws AdminException {
-        try (UnixSocket connection = new UnixSocket(socket)) {
-            // The socket has no timeouts, so another thread uses it.
-            return Survey.await(timeoutMillis, () -> exchange(connection, text));
-        } catch (IOException e) {
-            throw new AdminException(
-                    AdminException.Kind.NO_ANSWER,
-                    "the server does not answer at " + socket + ": " + e.getMessage(),
-                    e.getCause());
-        }
-    }
-
-    private static String exchange(UnixSocket connection, String text) throws AdminException {
         try {
-            connection.connect(null, 0);
-        } catch (IOException e) {
-            throw new AdminException(AdminException.Kind.NO_ANSWER, e.getMessage(), e);
-        }
-        try {
-            connection.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-            return new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            // A server that hangs up with unread bytes resets the connection.
-            return "";
+            return UnixSocket.exchange(socket::file, text, timeoutMillis);
+        } catch (AdminException e) {
+            throw unanswered(socket, e);
         }
     }
 
@@ -206,7 +189,7 @@ public final class LocalTarget {
 
     /** Opens sessions at {@link #ADDRESS}. They need neither TLS nor a login. */
     public Connector connector() {
-        return new Connector(() -> new UnixSocket(socket), false, Optional.empty());
+        return new Connector(() -> new UnixSocket(socket::file), false, Optional.empty());
     }
 
     @Override

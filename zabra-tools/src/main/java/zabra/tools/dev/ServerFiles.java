@@ -32,7 +32,7 @@ public final class ServerFiles {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.toList().reversed()) {
                     if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                        LocalAccess.removeSockets(file);
+                        LocalAccess.removeDeadSockets(file);
                     }
                     Files.deleteIfExists(file);
                 }

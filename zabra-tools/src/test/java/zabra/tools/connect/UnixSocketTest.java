@@ -35,7 +35,7 @@ final class UnixSocketTest {
     }
 
     private static void connect(Path file) throws IOException {
-        try (UnixSocket socket = new UnixSocket(file)) {
+        try (UnixSocket socket = new UnixSocket(() -> UnixSocket.ofThisUser(file))) {
             socket.connect(null, 0);
         }
     }

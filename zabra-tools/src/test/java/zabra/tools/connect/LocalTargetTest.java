@@ -1,0 +1,169 @@
+package zabra.tools.connect;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.network.client.SocketFile;
+import zabra.server.serving.ports.LocalAccess;
+import zabra.storage.DirectoryLock;
+import zabra.tools.data.DataLocation;
+
+/** Containers that share /tmp, and have the same path for their volumes, want one socket's name. */
+@Timeout(60)
+final class LocalTargetTest {
+    private static final String WORDS = "4lw.commands.whitelist=conf";
+
+    @TempDir Path home;
+    private Path data;
+    private Path shared;
+
+    @BeforeEach
+    void makeDirectory() throws IOException {
+        data = Files.createDirectory(home.resolve("own"));
+        shared = places(data).getFirst();
+    }
+
+    @AfterEach
+    void removeSocket() throws IOException {
+        Files.deleteIfExists(shared);
+    }
+
+    private static List<Path> places(Path directory) throws IOException {
+        return LocalAccess.places(LocalAccess.TEMPORARY, directory);
+    }
+
+    private LocalTarget find() throws IOException {
+        return LocalTarget.of(new DataLocation(data, null));
+    }
+
+    /** The server of another directory, which takes the name of this directory's socket. */
+    private TestServer neighbour() throws Exception {
+        Path other = home.resolve("other");
+        TestServer server = TestServer.start(other, WORDS);
+        Files.move(places(other).getFirst(), shared, REPLACE_EXISTING);
+        // The server would otherwise close the socket that it has lost.
+        Files.createLink(places(other).getFirst(), shared);
+        return server;
+    }
+
+    @Test
+    void aServerLeavesTheSocketOfAnotherAloneAndIsStillFound() throws Exception {
+        try (TestServer _ = neighbour()) {
+            SocketFile theirs = SocketFile.at(shared).orElseThrow();
+            try (TestServer _ = TestServer.start(data, WORDS)) {
+                assertThat(find().ask("conf")).contains("dataDir=" + data);
+            }
+            assertThat(theirs.isInPlace()).isTrue();
+            assertThat(places(data).getLast()).doesNotExist();
+            assertThatThrownBy(this::find).hasMessageContaining("no Zabra server");
+        }
+    }
+
+    @Test
+    void aCommandRefusesTheServerOfAnotherDirectory() throws Exception {
+        try (TestServer _ = TestServer.start(data, "local.access=false");
+                TestServer _ = neighbour()) {
+            assertThatThrownBy(this::find).hasMessageContaining("belongs to another server");
+        }
+    }
+
+    @Test
+    void aSocketThatIsReplacedLaterNeedsANewProofAndOutlivesTheFirstServer() throws Exception {
+        try (TestServer own = TestServer.start(data, WORDS)) {
+            LocalTarget target = find();
+            try (TestServer _ = neighbour()) {
+                assertThatThrownBy(() -> target.ask("conf"))
+                        .hasMessageContaining("belongs to another server");
+                own.server().close();
+                assertThat(shared).exists();
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aServerMakesADeletedSocketAgain() throws Exception {
+        try (TestServer _ = TestServer.start(data, WORDS)) {
+            LocalTarget target = find();
+            Files.delete(shared);
+            while (SocketFile.at(shared).equals(Optional.empty())) {
+                LockSupport.parkNanos(10_000_000);
+            }
+            assertThat(target.ask("conf")).contains("dataDir=" + data);
+        }
+        assertThat(shared).doesNotExist();
+    }
+
+    /** Answers as a release that does not know the question for its directory. */
+    private static void answerWithoutDirectory(ServerSocketChannel listening) {
+        while (listening.isOpen()) {
+            try (SocketChannel client = listening.accept()) {
+                client.read(ByteBuffer.allocate(100));
+                client.write(StandardCharsets.UTF_8.encode("{\"error\":\"BADARGUMENTS\"}"));
+            } catch (IOException e) {
+                // The client has hung up, or the test has ended.
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux tells which process listens")
+    void aReleasedServerMustBeTheProcessThatHasLockedTheDirectory() throws Exception {
+        Path version = Files.createDirectory(data.resolve("version-2"));
+        try (ServerSocketChannel released = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            released.bind(UnixDomainSocketAddress.of(shared));
+            Thread.ofVirtual().start(() -> answerWithoutDirectory(released));
+            try (DirectoryLock _ = DirectoryLock.take(version)) {
+                assertThat(find().dataDir()).isEqualTo(data);
+            }
+            assertThatThrownBy(this::find).hasMessageContaining("no Zabra server");
+
+            Process holder =
+                    new ProcessBuilder(
+                                    Path.of(System.getProperty("java.home"), "bin", "java")
+                                            .toString(),
+                                    "-cp",
+                                    System.getProperty("java.class.path"),
+                                    Holder.class.getName(),
+                                    version.toString())
+                            .start();
+            try {
+                assertThat(holder.getInputStream().read()).isEqualTo('\n');
+                assertThatThrownBy(this::find).hasMessageContaining("belongs to another server");
+            } finally {
+                holder.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    /** Locks a directory until its input ends. */
+    static final class Holder {
+        public static void main(String[] args) throws IOException {
+            try (DirectoryLock _ = DirectoryLock.take(Path.of(args[0]))) {
+                System.out.println();
+                System.in.readAllBytes();
+            }
+        }
+    }
+}
