@@ -85,6 +85,7 @@ public final class ConfigReader {
         gather(file, overrides, settings, families);
         ServerConfig config = new ConfigAssembly(settings, families).assemble();
         announce(settings);
+        settings.dropDangers(line -> ProtectionKeys.isInForce(line, settings, config.auth()));
         refuseProblems(file, settings);
         if (config.ensemble().isEmpty()) {
             checkAlone(file, config.dirs(), settings);
@@ -171,11 +172,14 @@ public final class ConfigReader {
             if (!Boolean.FALSE.equals(settings.get(BasicKeys.STRICT))) {
                 settings.noteMistake(given, unknown(given) + given.hint());
             }
-            reportUnknown(given.name(), unknown(given), given.hint(), settings);
+            reportUnknown(given, unknown(given), given.hint(), settings);
         }
         for (String variable : variables) {
             reportUnknown(
-                    variable.substring(KeyCatalog.ENVIRONMENT_PREFIX.length()),
+                    new RawSetting(
+                            variable.substring(KeyCatalog.ENVIRONMENT_PREFIX.length()),
+                            environment.get(variable).trim(),
+                            "environment " + variable),
                     unknownVariable(variable),
                     "",
                     settings);
@@ -297,11 +301,11 @@ public final class ConfigReader {
             settings.warn(
                     NO_EFFECT,
                     given.setting(),
-                    Danger.ofName(given.name())
-                            .before(
-                                    given.origin()
-                                            + " has no effect: ZooKeeper reads it only from the"
-                                            + " file"));
+                    settings.withDanger(
+                            given,
+                            given.origin()
+                                    + " has no effect: ZooKeeper reads it only from the"
+                                    + " file"));
         } else {
             String text = given.origin() + " is not a known property" + suggestion(given.name());
             // Released versions start with such a property.
@@ -309,7 +313,7 @@ public final class ConfigReader {
                 settings.warnOfRisk(
                         ConfigRisk.MISSPELT_PROTECTION,
                         given.name(),
-                        Danger.ofName(given.name()).before(text));
+                        settings.withDanger(given, text));
             } else {
                 settings.warn(UNKNOWN_KEY, given.name(), text);
             }
@@ -370,14 +374,14 @@ public final class ConfigReader {
         return given.origin() + ": unknown key " + given.name() + suggestion(given.name());
     }
 
-    private void reportUnknown(String name, String text, String hint, Settings settings) {
-        boolean protects = ProtectionKeys.resembles(name);
+    private void reportUnknown(RawSetting line, String text, String hint, Settings settings) {
+        boolean protects = ProtectionKeys.resembles(line.name());
         String advice =
                 protects
                         ? "It looks like a misspelt security setting: correct or remove it"
                         : "It has no effect: correct or remove it";
         settings.refuseIfStrict(
-                name, text + (text.endsWith("?") ? " " : ". ") + advice + hint, strict || protects);
+                line, text + (text.endsWith("?") ? " " : ". ") + advice + hint, strict || protects);
     }
 
     private static String unknownVariable(String variable) {
@@ -406,8 +410,10 @@ public final class ConfigReader {
                 case Idle idle -> {
                     if (!idle.quiet().contains(given.value().toLowerCase(Locale.ROOT))) {
                         String text =
-                                IgnoredKeys.danger(idle)
-                                        .before(given.place() + " has no effect: " + idle.why());
+                                settings.withDanger(
+                                        IgnoredKeys.danger(idle),
+                                        given,
+                                        given.place() + " has no effect: " + idle.why());
                         IgnoredKeys.risk(idle)
                                 .ifPresentOrElse(
                                         risk -> settings.warnOfRisk(risk, given.setting(), text),

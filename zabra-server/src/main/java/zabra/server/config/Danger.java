@@ -30,6 +30,11 @@ enum Danger {
         return sentence + warning;
     }
 
+    /** The warning without its danger. */
+    static String without(String warning) {
+        return begins(warning) ? warning.substring(warning.indexOf(". ") + 2) : warning;
+    }
+
     /** Whether the warning names a danger. */
     static boolean begins(String warning) {
         return Stream.of(values()).anyMatch(one -> one != NONE && warning.startsWith(one.sentence));

@@ -1,7 +1,10 @@
 package zabra.server.config;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import zabra.server.config.ConfigKey.Trait;
 
@@ -23,10 +26,32 @@ final class ProtectionKeys {
                 KeyCatalog.applied().stream()
                         .filter(key -> key.has(Trait.PROTECTS))
                         .map(key -> key.names().key());
+        ToIntFunction<String> typos =
+                key ->
+                        spellings(key)
+                                .mapToInt(each -> KeySuggestion.distance(typed, letters(each)))
+                                .min()
+                                .orElseThrow();
         return Stream.concat(keys, Stream.of("authProvider"))
-                .flatMap(ProtectionKeys::spellings)
-                .filter(key -> KeySuggestion.distance(typed, letters(key)) <= typosMax)
-                .findFirst();
+                .filter(key -> typos.applyAsInt(key) <= typosMax)
+                .min(Comparator.comparingInt(typos));
+    }
+
+    /** Whether other settings already do what this ignored line asks for. */
+    static boolean isInForce(RawSetting line, Settings settings, AuthConfig auth) {
+        String name = OtherSpellings.withoutPrefix(line.name());
+        if (name.equals("requireClientAuthScheme")) {
+            return auth.enforceEnabled();
+        }
+        if (!(resembled(name).map(KeyCatalog::named).orElse(null)
+                instanceof ConfigKey.Applied<?> key)) {
+            return false;
+        }
+        return settings.hasValue(key, line.value())
+                || (key.equals(AccessKeys.ENFORCE_AUTH) && auth.enforceEnabled())
+                || (key.equals(SaslKeys.REQUIRED)
+                        && auth.enforceEnabled()
+                        && Set.copyOf(auth.enforceSchemes()).equals(Set.of("sasl")));
     }
 
     /**

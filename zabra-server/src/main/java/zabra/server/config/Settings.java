@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import zabra.server.config.ConfigKey.Applied;
 
 /**
@@ -24,6 +26,9 @@ final class Settings {
     private final List<RawSetting> unknown = new ArrayList<>();
     private final Map<ConfigKey, RawSetting> inFile = new LinkedHashMap<>();
     private final Map<String, String> mistakes = new LinkedHashMap<>();
+
+    /** The ignored line behind each warning that names a danger. */
+    private final Map<String, RawSetting> endangering = new LinkedHashMap<>();
 
     private boolean refusedByStrictness;
     private ConfigException.Kind problemKind = ConfigException.Kind.SETTING;
@@ -134,12 +139,51 @@ final class Settings {
      * Reports an error, or a warning if {@code config.strict} is false. Call it after all sources
      * are read.
      */
-    void refuseIfStrict(String name, String text, boolean byDefault) {
+    void refuseIfStrict(RawSetting line, String text, boolean byDefault) {
         if (Objects.requireNonNullElse(get(BasicKeys.STRICT), byDefault)) {
             problem(text);
             refusedByStrictness = true;
         } else {
-            warn(ConfigWarning.Kind.UNKNOWN_KEY, name, Danger.ofName(name).before(text));
+            warn(ConfigWarning.Kind.UNKNOWN_KEY, line.name(), withDanger(line, text));
+        }
+    }
+
+    /** The warning about an ignored line, after the danger of ignoring such a name. */
+    String withDanger(RawSetting line, String warning) {
+        return withDanger(Danger.ofName(line.name()), line, warning);
+    }
+
+    String withDanger(Danger danger, RawSetting line, String warning) {
+        String text = danger.before(warning);
+        endangering.put(text, line);
+        return text;
+    }
+
+    /**
+     * Removes the danger from the warnings about these lines. Call it after all sources are read.
+     */
+    void dropDangers(Predicate<RawSetting> harmless) {
+        UnaryOperator<String> calm =
+                text ->
+                        endangering.containsKey(text) && harmless.test(endangering.get(text))
+                                ? Danger.without(text)
+                                : text;
+        rename(warnings, calm);
+        rename(risks, calm);
+    }
+
+    private static <V> void rename(Map<String, V> byText, UnaryOperator<String> change) {
+        Map<String, V> old = new LinkedHashMap<>(byText);
+        byText.clear();
+        old.forEach((text, value) -> byText.put(change.apply(text), value));
+    }
+
+    /** Whether the key has the value that this text gives. */
+    <T> boolean hasValue(Applied<T> key, String text) {
+        try {
+            return !isInvalid(key) && Objects.equals(key.values().parse().apply(text), get(key));
+        } catch (IllegalArgumentException e) {
+            return false;
         }
     }
 

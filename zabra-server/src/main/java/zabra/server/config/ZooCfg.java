@@ -151,11 +151,13 @@ final class ZooCfg {
         settings.warn(
                 NO_EFFECT,
                 given.setting(),
-                Danger.ofName(given.name()).before(given.place())
-                        + " has no effect: ZooKeeper ignores this name in a file"
-                        + (meant instanceof Applied<?>
-                                ? "; to apply it, write " + meant.names().key()
-                                : ""));
+                settings.withDanger(
+                        given,
+                        given.place()
+                                + " has no effect: ZooKeeper ignores this name in a file"
+                                + (meant instanceof Applied<?>
+                                        ? "; to apply it, write " + meant.names().key()
+                                        : "")));
         return true;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -39,24 +40,29 @@ final class IgnoredSettingsTest {
         "messageTracker.Enabled=true, Less may be recorded",
         "audit.impl.class=org.apache.zookeeper.audit.Log4jAuditLogger,",
         "pathStats.enabled=false,",
+        "requireClientAuthScheme=sasl enforce.auth.enabled=true enforce.auth.schemes=digest,",
+        "enforce.auth.enable=true enforce.auth.enabled=true enforce.auth.schemes=digest,",
+        "zookeeper.audit.enable=true -Dzookeeper.audit.enable=true,",
+        "audit.enabled=true audit.enable=true,",
+        "zookeeper.sslQuorum=false,",
+        "zookeeper.local.access=false, More clients may get in",
         "observerMasterPort=2191,",
         "nio.numWorkerThreads=8,"
     })
-    void theWarningBeginsWithTheDanger(String setting, String danger) throws Exception {
+    void theWarningBeginsWithTheDanger(String settings, String danger) throws Exception {
         Properties flags = new Properties();
-        String[] flag = setting.substring(2).split("=", 2);
-        boolean isFlag = setting.startsWith("-D");
-        if (isFlag) {
-            flags.setProperty(flag[0], flag[1]);
+        List<String> lines =
+                new ArrayList<>(
+                        List.of("dataDir=" + directory, "clientPort=2181", "config.strict=false"));
+        for (String setting : settings.split(" ", -1)) {
+            if (setting.startsWith("-D")) {
+                String[] flag = setting.substring(2).split("=", 2);
+                flags.setProperty(flag[0], flag[1]);
+            } else {
+                lines.add(setting);
+            }
         }
-        Path file =
-                Files.write(
-                        directory.resolve("zoo.cfg"),
-                        List.of(
-                                "dataDir=" + directory,
-                                "clientPort=2181",
-                                "config.strict=false",
-                                isFlag ? "" : setting));
+        Path file = Files.write(directory.resolve("zoo.cfg"), lines);
         LoadedConfig loaded = ConfigReader.of(Map.of(), flags).read(file, List.of());
         List<String> shown =
                 SettingFindings.check(loaded.withFile()).stream()
