@@ -25,7 +25,8 @@ final class ContradictingServersTest {
             servers.start(4);
             assertThat(ReloadSite.eventually(() -> status(servers).contains(TWO_LEADERS))).isTrue();
             assertThat(status(servers))
-                    .contains("server 4 (127.0.0.1, port", "are 1,2,3,4,5 there, and 1,2,3 here");
+                    .contains("server 4 (127.0.0.1, port", "are 1,2,3,4,5 there, and 1,2,3 here")
+                    .containsOnlyOnce(TWO_LEADERS);
             servers.stop(4);
             assertThat(ReloadSite.eventually(() -> !status(servers).contains(TWO_LEADERS)))
                     .isTrue();

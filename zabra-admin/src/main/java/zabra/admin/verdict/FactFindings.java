@@ -207,8 +207,15 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     /** Servers that have found the same share a line. */
     private List<Finding> own() {
         Map<Finding, List<MemberStatus>> finders = new LinkedHashMap<>();
+        // Each server describes a contradiction from its own side. The advice is the same.
+        Map<String, Finding> contradictions = new LinkedHashMap<>();
         for (MemberStatus server : servers) {
-            own(server)
+            own(server).stream()
+                    .map(one ->
+                            one.is(FindingKind.ENSEMBLE_CONTRADICTION)
+                                    ? contradictions.computeIfAbsent(one.remedy(), _ -> one)
+                                    : one)
+                    .distinct()
                     .forEach(one ->
                             finders.computeIfAbsent(one, _ -> new ArrayList<>()).add(server));
         }

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.consensus.quorum.InvalidMembershipException;
@@ -36,6 +39,7 @@ record Contradictions(View own, boolean learns, Function<String, List<InetAddres
     List<Finding> in(List<Claim> claims) {
         List<Finding> found = new ArrayList<>();
         Map<LineDifference, List<String>> differing = new LinkedHashMap<>();
+        Set<Long> tunneled = tunneled(claims);
         for (Claim claim : claims) {
             switch (claim) {
                 case Claim.OwnNumber same -> found.add(ownNumber(same));
@@ -43,7 +47,7 @@ record Contradictions(View own, boolean learns, Function<String, List<InetAddres
                 case Claim.Members vote ->
                         comparable(vote)
                                 .ifPresent(other ->
-                                        LineDifference.of(own, other, names)
+                                        LineDifference.of(own, other, tunneled, names)
                                                 .map(how ->
                                                         differing.computeIfAbsent(
                                                                 how, _ -> new ArrayList<>()))
@@ -53,6 +57,17 @@ record Contradictions(View own, boolean learns, Function<String, List<InetAddres
         differing.forEach((how, servers) -> found.add(finding(how, servers)));
         found.sort((one, other) -> other.severity().compareTo(one.severity()));
         return found.stream().limit(FINDINGS_MAX).toList();
+    }
+
+    private Set<Long> tunneled(List<Claim> claims) {
+        return claims.stream()
+                .flatMap(claim ->
+                        claim instanceof Claim.Members vote
+                                ? comparable(vote).stream()
+                                : Stream.empty())
+                .filter(other -> LineDifference.isTunneled(own, other))
+                .map(View::sid)
+                .collect(Collectors.toSet());
     }
 
     /** With reconfiguration, a vote of another version is merely out of date. */

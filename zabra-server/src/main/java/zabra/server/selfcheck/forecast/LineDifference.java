@@ -45,17 +45,55 @@ record LineDifference(boolean dangerous, String text, String advice) {
      * Observers need not be in all lists, and one machine may have several names. A sender that
      * votes in neither list elects no leader, so its lines do not matter.
      *
+     * @param tunneled the servers whose addresses say nothing: see {@link #isTunneled}
      * @param names looks a host up; empty if that fails
      */
     static Optional<LineDifference> of(
-            View own, View other, Function<String, List<InetAddress>> names) {
+            View own, View other, Set<Long> tunneled, Function<String, List<InetAddress>> names) {
         if (!own.lines.isVoter(other.sid) && !other.lines.isVoter(other.sid)) {
             return Optional.empty();
         }
-        return renumbered(own, other).or(() -> ofVoters(own, other, moved(own, other, names)));
+        if (tunneled.contains(other.sid)) {
+            return ofVoters(own, other, List.of());
+        }
+        List<Long> moved =
+                moved(own, other, names).stream().filter(sid -> !tunneled.contains(sid)).toList();
+        return renumbered(own, other, tunneled).or(() -> ofVoters(own, other, moved));
     }
 
-    private static Optional<LineDifference> renumbered(View own, View other) {
+    /**
+     * Whether a tunnel or a sidecar stands between two servers. They are connected, although
+     * neither line leads to the port at which the other server listens. Such servers have their own
+     * addresses for everybody, so only their numbers can be compared.
+     */
+    static boolean isTunneled(View own, View other) {
+        return isIndirect(own, other) && isIndirect(other, own);
+    }
+
+    private static boolean isIndirect(View caller, View called) {
+        if (caller.line(called.sid).isEmpty() || called.line(called.sid).isEmpty()) {
+            return false;
+        }
+        return caller.voter(called.sid).endpoints().stream()
+                .allMatch(dialed ->
+                        called.voter(called.sid).endpoints().stream()
+                                .allMatch(open ->
+                                        misses(dialed.electionAddress(), open.electionAddress())));
+    }
+
+    /** Another host with the same port may be a stale name that leads to another ensemble. */
+    private static boolean misses(PeerAddress dialed, PeerAddress open) {
+        return dialed.port() != open.port()
+                || (dialed.isLoopback()
+                        && !open.isWildcard()
+                        && !loopbackHost(dialed).equals(loopbackHost(open)));
+    }
+
+    private static String loopbackHost(PeerAddress address) {
+        return address.host().equalsIgnoreCase("localhost") ? "127.0.0.1" : address.host();
+    }
+
+    private static Optional<LineDifference> renumbered(View own, View other, Set<Long> tunneled) {
         for (Member here : own.lines.members().values()) {
             for (Member there : other.lines.members().values()) {
                 PeerAddress address = address(here);
@@ -64,6 +102,7 @@ record LineDifference(boolean dangerous, String text, String advice) {
                 if (here.sid() != there.sid()
                         && address.toString().equalsIgnoreCase(address(there).toString())
                         && !address.isWildcard()
+                        && !(address.isLoopback() && tunneled.contains(here.sid()))
                         && !(ownLines && address.isLoopback())
                         && !(hasLine(own, there) && hasLine(other, here))) {
                     String text =

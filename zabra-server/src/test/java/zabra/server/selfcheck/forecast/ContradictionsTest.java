@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,7 @@ final class ContradictionsTest {
                     1=a 2=b 3=c         | 1=a 2=b 4=d                    | warning | two leaders
                     1=a 2=b 3=c 4=d 5=e | 1=a 2=b 3=c 4=d:observer 5=e:observer | warning | 1,2,3
                     1=a 2=b 3=c         | 1=a 2=y 3=z                    | warning | another ensemble
+                    1=a 2=b 3=c         | 1=x 2=y 3=z                    | warning | another ensemble
                     1=a 2=b 3=c         | 1=a 2=unknown2 3=unknown3      | warning | same addresses
                     1=a 2=b 3=c         | 1=a 2=c 3=b                    | warning | with one number
                     1=a 2=b 3=c         | 1=b 2=a 3=c                    | warning | with one number
@@ -82,6 +84,29 @@ final class ContradictionsTest {
                 assertThat(found.getFirst().sentences()).contains(text, "(192.0.2.", "port 3888");
             }
         }
+    }
+
+    /** The word 1=81 is a line with the host localhost, and the ports 2081 and 3081. */
+    private static String local(String words) {
+        return words.replaceAll("(\\d)=(\\d\\d)", "server.$1=localhost:20$2:30$2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    1=11 2=12 3=13      | 1=21 2=22 3=23           | 1=31 2=32 3=33      | 0
+                    1=88 2=89 3=90      | 1=89 2=88 3=90           | 1=89 2=90 3=88      | 0
+                    1=11 2=12 3=13      | 1=11 2=12 3=23           | 1=31 2=32 3=33      | 0
+                    1=11 2=12 3=13      | 1=21 2=22 3=23 4=24 5=25 | 1=31 2=32 3=33      | 1
+                    1=11 2=12 3=13 4=14 | 1=11 2=22 3=23 4=24      | 1=11 2=12 3=13 4=14 | 1
+                    """)
+    void behindTunnelsOnlyTheNumbersCount(String own, String second, String third, int warnings) {
+        List<Claim> votes = List.of(vote(2, local(second)), vote(3, local(third)));
+        assertThat(found(1, local(own), false, votes))
+                .extracting(Finding::severity)
+                .containsExactlyElementsOf(Collections.nCopies(warnings, Finding.Severity.WARNING));
     }
 
     @Test
