@@ -16,8 +16,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -40,6 +42,10 @@ public final class DurableFiles {
 
     private static final Pattern UNSUPPORTED =
             Pattern.compile("Invalid argument|[Nn]ot supported|not implemented");
+
+    /** A mount or a sandbox can forbid the sync of a directory that it lets a process open. */
+    private static final Pattern DENIED =
+            Pattern.compile("not permitted|Permission denied|Read-only file system");
 
     private DurableFiles() {}
 
@@ -140,21 +146,60 @@ public final class DurableFiles {
         }
     }
 
+    /** Syncs a directory. Returns a warning if its file system cannot do that. */
+    public static Optional<String> syncWarning(Path directory) throws IOException {
+        return sync(directory)
+                ? Optional.empty()
+                : Optional.of(
+                        directory
+                                + ": the file system cannot sync directories, so a power cut may"
+                                + " lose the newest files there");
+    }
+
     /**
      * Makes the names in a directory durable, and the names that lead to it on its device. Another
-     * process may have created or renamed one of them without a sync. It leaves out parents that
-     * cannot be synced.
+     * process may have created or renamed one of them without a sync.
+     *
+     * @param warnings gets each parent that stays without a sync, unless this user may only pass
+     *     through that parent
+     * @throws IOException if the disk fails for a directory that this user can change
      */
-    public static void syncWithParents(Path directory) throws IOException {
+    public static void syncWithParents(Path directory, Consumer<String> warnings)
+            throws IOException {
+        syncWithParents(directory, warnings, DurableFiles::sync);
+    }
+
+    /** Tests imitate a disk that fails. */
+    interface Sync {
+        void of(Path directory) throws IOException;
+    }
+
+    static void syncWithParents(Path directory, Consumer<String> warnings, Sync sync)
+            throws IOException {
         Path real = directory.toRealPath();
-        sync(real);
+        sync.of(real);
         for (Path each = real.getParent();
                 each != null && FileAccess.isSameDevice(real, each);
                 each = each.getParent()) {
             try {
-                sync(each);
+                sync.of(each);
             } catch (IOException e) {
-                // This user may only pass through it, or a mount or a sandbox forbids the sync.
+                boolean denied =
+                        e instanceof AccessDeniedException
+                                || DENIED.matcher(String.valueOf(e.getMessage())).find();
+                boolean writable = Files.isWritable(each);
+                if (writable && !denied) {
+                    throw e;
+                }
+                if (writable || !denied) {
+                    warnings.accept(
+                            "Cannot sync "
+                                    + FailureText.of(e)
+                                    + ". If "
+                                    + real
+                                    + " is new, a power cut may lose that directory. Run the"
+                                    + " command sync once");
+                }
             }
         }
     }

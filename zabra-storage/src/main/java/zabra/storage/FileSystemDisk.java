@@ -15,6 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A directory of the operating system. Syncs with {@code fdatasync}; refuses what it may not read
@@ -32,6 +33,7 @@ public final class FileSystemDisk implements Disk {
         this(directory);
         if (!Files.exists(this.directory)) {
             checkReachable(this.directory);
+            refuseBrokenLink(this.directory);
             if (!create) {
                 throw new NoSuchFileException(
                         this.directory.toString(),
@@ -60,6 +62,7 @@ public final class FileSystemDisk implements Disk {
     public static FileSystemDisk forReading(Path directory) throws IOException {
         checkReachable(directory.resolve("."));
         if (!Files.exists(directory)) {
+            refuseBrokenLink(directory);
             throw new NoSuchFileException(
                     directory.toAbsolutePath().toString(), null, "no such directory");
         }
@@ -86,13 +89,43 @@ public final class FileSystemDisk implements Disk {
 
     /** Whether this user can write into the directory, after creating it if necessary. */
     public static boolean isWritableOrCreatable(Path directory) {
-        Path existing = directory.toAbsolutePath();
-        while (existing.getParent() != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
-            existing = existing.getParent();
-        }
+        Path existing = nearestExisting(directory);
         return Files.isDirectory(existing)
                 && Files.isWritable(existing)
                 && Files.isExecutable(existing);
+    }
+
+    /** The path itself, or its nearest parent that exists. That may be a link without a target. */
+    private static Path nearestExisting(Path path) {
+        Path existing = path.toAbsolutePath();
+        while (existing.getParent() != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        return existing;
+    }
+
+    /** Names the link on this path whose target is missing, and says what to do. */
+    public static Optional<String> brokenLink(Path path) {
+        Path link = nearestExisting(path);
+        try {
+            return Files.isSymbolicLink(link) && Files.notExists(link)
+                    ? Optional.of(
+                            link
+                                    + " is a link to "
+                                    + Files.readSymbolicLink(link)
+                                    + ", which does not exist. Mount its disk, or correct the link")
+                    : Optional.empty();
+        } catch (IOException removed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Fails with {@link #brokenLink}. */
+    public static void refuseBrokenLink(Path path) throws NoSuchFileException {
+        Optional<String> link = brokenLink(path);
+        if (link.isPresent()) {
+            throw new NoSuchFileException(path.toString(), null, link.get());
+        }
     }
 
     /** Where the files are. */
@@ -111,7 +144,7 @@ public final class FileSystemDisk implements Disk {
         } catch (AccessDeniedException e) {
             throw denied(path.toString());
         }
-        // A sync needs the right to read, and mkdir does not.
+        // A sync needs the right to read, and mkdir does not. syncWithParents warns of that.
         if (parent != null && Files.isReadable(parent)) {
             DurableFiles.sync(parent);
         }

@@ -2,18 +2,19 @@ package zabra.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -123,16 +124,48 @@ final class DurableFilesTest {
         assertThat(link).hasContent("new");
     }
 
-    /** The JDK's file system for archives can sync a file, but no directory. */
+    private List<String> syncFailingAt(Path parent, IOException failure) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        DurableFiles.syncWithParents(
+                Files.createDirectories(parent.resolve("data")),
+                warnings::add,
+                each -> {
+                    if (Files.isSameFile(each, parent)) {
+                        throw failure;
+                    }
+                });
+        return warnings;
+    }
+
     @Test
-    void aParentThatCannotBeSyncedIsLeftOut() throws IOException {
-        try (FileSystem odd =
-                FileSystems.newFileSystem(directory.resolve("odd.zip"), Map.of("create", true))) {
-            Path parent = Files.createDirectory(odd.getPath("/parent"));
-            DurableFiles.syncWithParents(Files.writeString(parent.resolve("data"), "data"));
-            assertThatThrownBy(() -> DurableFiles.syncWithParents(parent))
-                    .isInstanceOf(IOException.class);
+    void aParentWhoseDiskFailsIsAnError() {
+        IOException failure =
+                new FileSystemException(directory.toString(), null, "Input/output error");
+        assertThatThrownBy(() -> syncFailingAt(directory, failure)).isSameAs(failure);
+    }
+
+    @Test
+    void aParentThatMayBeChangedButNotSyncedCausesAWarning() throws IOException {
+        for (IOException denial :
+                List.of(
+                        new AccessDeniedException(directory.toString()),
+                        new FileSystemException(
+                                directory.toString(), null, "Operation not permitted"))) {
+            assertThat(syncFailingAt(directory, denial))
+                    .singleElement()
+                    .asString()
+                    .startsWith("Cannot sync " + directory);
         }
+    }
+
+    /** The file system of the processes has no sync of directories. */
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
+    void aFileSystemWithoutASyncOfDirectoriesWorksWithAWarning() throws IOException {
+        Path odd = Path.of("/proc/self/fd");
+        DurableFiles.syncWithParents(odd, warning -> fail(warning));
+        assertThat(DurableFiles.syncWarning(odd).orElseThrow()).contains("cannot sync directories");
+        assertThat(DurableFiles.syncWarning(directory)).isEmpty();
     }
 
     /** The paths that were synced, in order. Only the JVM's flight recorder can see a sync. */

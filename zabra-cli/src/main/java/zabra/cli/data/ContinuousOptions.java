@@ -115,6 +115,7 @@ final class ContinuousOptions {
                                 connection.settings()::sockets)
                         : LocalServer.configured(location, connection.settings());
         server.checkOutside(place);
+        ObjectStore.syncWarning(place).ifPresent(report::warn);
         Retries retries =
                 once && !dryRun ? Retries.forTwoMinutes(report::note) : Retries.few(report::note);
         ContinuousBackup.Settings settings =

@@ -62,6 +62,9 @@ public final class RestoreCommand extends Subcommand {
                 restore(tool, text);
             }
         }
+        if (options.applies()) {
+            tool.syncWarnings().forEach(report::warn);
+        }
         return 0;
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -98,6 +99,16 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
 
     private void verify(Path dir, String what) throws DataDirException {
         if (!Files.isDirectory(dir)) {
+            Optional<String> link = FileSystemDisk.brokenLink(dir);
+            if (link.isPresent()) {
+                throw new DataDirException(
+                        (autocreate ? "Unable to create " : "Missing ")
+                                + what
+                                + " directory "
+                                + dir
+                                + ": "
+                                + link.get());
+            }
             if (!autocreate) {
                 throw new DataDirException(
                         "Missing "

@@ -43,7 +43,7 @@ public final class DirectoryLocks implements Closeable {
                                 new FileSystemDisk(directory, dirs.autocreate()).directory(),
                                 warnings));
                 // A synced log is lost if a power cut takes the name of its directory.
-                DurableFiles.syncWithParents(directory);
+                DurableFiles.syncWithParents(directory, warnings);
                 DataVolumes.probeSync(directory, warnings);
             }
             taken.locks.getFirst().noteLogs(dirs.logFiles());

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
 import zabra.server.data.Processes.OpenFile;
 import zabra.storage.DirectoryLock;
@@ -119,7 +120,7 @@ public record OwnerProcess(long pid, List<String> arguments, boolean isZooKeeper
                 && DataVolumes.directories(dirs).stream().anyMatch(file::isIn);
     }
 
-    private static OwnerProcess read(long pid) {
+    static OwnerProcess read(long pid) {
         return new OwnerProcess(pid, Processes.arguments(pid));
     }
 
@@ -160,21 +161,45 @@ public record OwnerProcess(long pid, List<String> arguments, boolean isZooKeeper
         try {
             Path place = Files.readSymbolicLink(Processes.ROOT.resolve(pid + "/cwd"));
             Path config = place.resolve(arguments.getLast());
-            if (!Files.isRegularFile(config)) {
-                return false;
-            }
-            Properties keys = new Properties();
+            return hasOneOf(namedIn(config).stream().map(place::resolve).toList(), dirs);
+        } catch (IOException | IllegalArgumentException e) {
+            // Another user's, or no configuration.
+            return false;
+        }
+    }
+
+    /** Whether its configuration names other directories. Relative paths leave that open. */
+    boolean namesOnlyOtherThan(DataDirs dirs) {
+        try {
+            Path config = Path.of(arguments.getLast());
+            List<Path> named = config.isAbsolute() ? namedIn(config) : List.of();
+            return !named.isEmpty()
+                    && named.stream().allMatch(Path::isAbsolute)
+                    && !hasOneOf(named, dirs);
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** The data directories of a zoo.cfg. */
+    private static List<Path> namedIn(Path config) throws IOException {
+        Properties keys = new Properties();
+        if (Files.isRegularFile(config)) {
             try (InputStream in = Files.newInputStream(config)) {
                 keys.load(in);
             }
-            for (String key : List.of("dataDir", "dataLogDir")) {
-                Path named = place.resolve(keys.getProperty(key, "/").trim());
-                if (isSame(named, dirs.data()) || isSame(named, dirs.log())) {
-                    return true;
-                }
+        }
+        return Stream.of("dataDir", "dataLogDir")
+                .filter(keys::containsKey)
+                .map(key -> Path.of(keys.getProperty(key).trim()))
+                .toList();
+    }
+
+    private static boolean hasOneOf(List<Path> named, DataDirs dirs) throws IOException {
+        for (Path each : named) {
+            if (isSame(each, dirs.data()) || isSame(each, dirs.log())) {
+                return true;
             }
-        } catch (IOException | IllegalArgumentException e) {
-            // Another user's, or no configuration.
         }
         return false;
     }

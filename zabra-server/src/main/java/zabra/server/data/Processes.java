@@ -2,6 +2,7 @@ package zabra.server.data;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,8 +11,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -98,23 +100,78 @@ final class Processes {
 
     /** Another process that listens on this TCP port, at any address. */
     static Optional<Long> listeningOn(int port) {
+        Set<String> sockets = listeningSockets(port).keySet();
+        return sockets.isEmpty()
+                ? Optional.empty()
+                : having(file -> sockets.contains(file.name.toString()));
+    }
+
+    /** The users who listen on this TCP port. Linux shows them also if it hides their processes. */
+    static Set<Integer> usersListeningOn(int port) {
+        return Set.copyOf(listeningSockets(port).values());
+    }
+
+    /** The user of each socket, by the name that the socket has among the open files. */
+    private static Map<String, Integer> listeningSockets(int port) {
         String ending = ":%04X".formatted(port);
-        Set<String> sockets = new HashSet<>();
+        Map<String, Integer> sockets = new HashMap<>();
         for (String table : List.of("net/tcp", "net/tcp6")) {
             try {
                 for (String line : Files.readAllLines(ROOT.resolve(table))) {
                     String[] columns = line.strip().split(" +", -1);
                     if (columns[1].endsWith(ending) && columns[3].equals(LISTENING)) {
-                        sockets.add("socket:[" + columns[9] + "]");
+                        sockets.put(
+                                "socket:[" + columns[9] + "]",
+                                Integer.parseUnsignedInt(columns[7]));
                     }
                 }
             } catch (IOException e) {
                 // The system is not Linux, or has no IPv6.
             }
         }
-        return sockets.isEmpty()
-                ? Optional.empty()
-                : having(file -> sockets.contains(file.name.toString()));
+        return sockets;
+    }
+
+    static int owner(Path file) throws IOException {
+        return (int) Files.getAttribute(file, "unix:uid");
+    }
+
+    /** Whether the process runs as this user. */
+    static boolean isOf(int user, long pid) {
+        // The columns are the real, the effective, the saved and the file system's user.
+        return status(pid, "Uid").endsWith("\t" + Integer.toUnsignedString(user));
+    }
+
+    /**
+     * A line of the file {@code status}, which everybody may read; empty if the process is gone.
+     */
+    static String status(long pid, String key) {
+        try {
+            return Files.readAllLines(ROOT.resolve(pid + "/status"), StandardCharsets.ISO_8859_1)
+                    .stream()
+                    .filter(line -> line.startsWith(key + ":"))
+                    .map(line -> line.substring(key.length() + 1).strip())
+                    .findFirst()
+                    .orElse("");
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /**
+     * Whether Linux hides the open files of a running process. It does so for another user or
+     * group, and for a process that has more capabilities.
+     */
+    static boolean isHidden(long pid) {
+        try {
+            // The same rule guards this link and the links of the open files.
+            var _ = Files.readSymbolicLink(ROOT.resolve(pid + "/cwd"));
+            return false;
+        } catch (AccessDeniedException e) {
+            return !arguments(pid).stream().allMatch(String::isEmpty);
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     private static List<Path> list(Path directory) {

@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.storage.FileSystemDisk;
 
 class DataDirsTest {
     @TempDir Path directory;
@@ -33,6 +36,23 @@ class DataDirsTest {
                                 + " (zookeeper.datadir.autocreate is false). Please create this"
                                 + " directory manually.");
         assertThat(data).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disk, true", "disk/data, false", "disk/data/version-2, true"})
+    void aLinkToADiskThatIsNotMountedIsNamed(String name, boolean autocreate) throws IOException {
+        Path link = directory.resolve(name);
+        Files.createDirectories(link.getParent());
+        Files.createSymbolicLink(link, directory.resolve("absent"));
+        Path data = directory.resolve("disk/data");
+        DataDirs dirs = new DataDirs(data, data, autocreate);
+        String cause = link + " is a link to " + directory.resolve("absent");
+        assertThatExceptionOfType(DataDirException.class)
+                .isThrownBy(dirs::create)
+                .withMessageContaining(cause);
+        assertThatExceptionOfType(IOException.class)
+                .isThrownBy(() -> FileSystemDisk.forReading(dirs.logFiles()))
+                .withMessageContaining(cause);
     }
 
     @Test

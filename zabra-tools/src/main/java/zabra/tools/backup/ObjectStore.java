@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import zabra.storage.DurableFiles;
 import zabra.tools.s3.Retries;
 
 /** Holds named objects. An object appears completely or not at all. Thread-safe. */
@@ -27,6 +29,16 @@ public interface ObjectStore {
         return isRemote(place)
                 ? new S3Store(place, environment, retries)
                 : new DirectoryStore(Path.of(place));
+    }
+
+    /** Says so if the store is a directory that its file system cannot sync. */
+    static Optional<String> syncWarning(String place) {
+        try {
+            return isRemote(place) ? Optional.empty() : DurableFiles.syncWarning(Path.of(place));
+        } catch (IOException e) {
+            // The first use of the store reports this failure, and a continuous backup waits.
+            return Optional.empty();
+        }
     }
 
     /** Whether a directory has series, or is one. */

@@ -15,6 +15,7 @@ import zabra.recovery.StoredData;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.data.PortHolder;
 import zabra.server.data.WatchedLog;
 import zabra.server.serving.start.NeededPort;
 import zabra.server.serving.start.TakenPorts;
@@ -117,6 +118,18 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         }
     }
 
+    /** Names the directories that cannot be synced, so that a power cut may undo a restore. */
+    public List<String> syncWarnings() throws IOException {
+        List<String> warnings = new ArrayList<>();
+        for (Path version : new DirectorySwap(location.dirs()).directories()) {
+            if (Files.isDirectory(version.getParent())) {
+                DurableFiles.syncWarning(version.getParent()).ifPresent(warnings::add);
+                DurableFiles.syncWithParents(version.getParent(), warnings::add);
+            }
+        }
+        return warnings.stream().distinct().toList();
+    }
+
     /** Removes what a restore has left that was killed after its last rename. */
     public void cleanUp() throws IOException {
         locked(swap -> null);
@@ -165,10 +178,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
             return;
         }
         Optional<NeededPort> taken = configIfUsable().flatMap(TakenPorts::first);
-        if (taken.isPresent()
-                && OwnerProcess.listeningOn(taken.get().address().getPort())
-                        .filter(holder -> holder.usesOnlyOtherThan(dirs))
-                        .isEmpty()) {
+        if (taken.isPresent() && !PortHolder.isElsewhere(taken.get().address().getPort(), dirs)) {
             throw new IOException(
                     dirs.data()
                             + ": another process has "
@@ -242,7 +252,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
                     FileSystemDisk.createDurably(version.toAbsolutePath().getParent());
                 }
                 // The last rename of a killed attempt must be durable before its old files go.
-                DurableFiles.syncWithParents(version.getParent());
+                DurableFiles.syncWithParents(version.getParent(), _ -> {});
                 if (Files.isDirectory(version)) {
                     locks.add(DirectoryLock.take(version));
                     leaveLockToServer(version);
@@ -285,6 +295,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         if (Files.exists(directory)) {
             throw new IOException(directory + ": not a directory");
         }
+        FileSystemDisk.refuseBrokenLink(directory);
         if (!create && !location.isConfigured()) {
             throw new IOException(directory + ": no such directory; --create creates it");
         }

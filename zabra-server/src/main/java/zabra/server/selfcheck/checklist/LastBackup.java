@@ -38,6 +38,7 @@ final class LastBackup {
     private final SharedRead<Mark> write;
     private volatile Optional<Mark> told = Optional.empty();
     private volatile Optional<StoreMark> store = Optional.empty();
+    private volatile boolean failed;
     private Optional<Long> writtenMillis = Optional.empty();
 
     LastBackup(Path snapshotFiles, Clock clock) {
@@ -72,8 +73,15 @@ final class LastBackup {
         String text = mark.wallMillis + (mark.continuous ? " continuous\n" : " single\n");
         try {
             DurableFiles.replace(file, out -> out.write(text.getBytes(StandardCharsets.US_ASCII)));
+            failed = false;
         } catch (IOException e) {
-            LOG.debug("A restart will forget the time of the last backup", e);
+            if (!failed) {
+                failed = true;
+                LOG.warn(
+                        "Cannot write {}, so a restart will forget the time of the last backup: {}",
+                        file,
+                        e.toString());
+            }
         }
         return mark;
     }

@@ -58,6 +58,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
                         file,
                         Long.toHexString(now.version()));
             }
+            failed = false;
         } catch (IOException e) {
             if (!failed) {
                 failed = true;

@@ -79,6 +79,7 @@ public final class SessionFile implements AutoCloseable {
                     text.getBytes(StandardCharsets.UTF_8),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
+            failed = false;
         } catch (IOException e) {
             if (!failed) {
                 failed = true;

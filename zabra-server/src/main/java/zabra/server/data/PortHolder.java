@@ -1,0 +1,88 @@
+package zabra.server.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import zabra.server.config.DataDirs;
+
+/** Finds out whether the process that listens on a port may be the server of a data directory. */
+public final class PortHolder {
+    private static final int OTHERS_WRITE = 0b000_010_010;
+    private static final int OTHERS_ENTER = 0b000_001_001;
+
+    private PortHolder() {}
+
+    /** True only if Linux shows that the process does not use these directories. */
+    public static boolean isElsewhere(int port, DataDirs dirs) {
+        Optional<OwnerProcess> visible = OwnerProcess.listeningOn(port);
+        if (visible.isPresent()) {
+            return visible.get().usesOnlyOtherThan(dirs);
+        }
+        Set<Integer> users = Processes.usersListeningOn(port);
+        return !users.isEmpty() && users.stream().allMatch(user -> isUserElsewhere(user, dirs));
+    }
+
+    /** Linux hides the open files of another user, but shows the commands of that user. */
+    private static boolean isUserElsewhere(int user, DataDirs dirs) {
+        try {
+            boolean mayWrite = user == 0;
+            for (Path directory : DataVolumes.directories(dirs)) {
+                if (Files.isDirectory(directory)) {
+                    if (hasFileOf(user, directory)) {
+                        return false;
+                    }
+                    mayWrite |= othersMayWrite(directory.toRealPath(), user);
+                }
+            }
+            return !mayWrite || runsOnlyOtherServers(user, dirs);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean hasFileOf(int user, Path directory) throws IOException {
+        try (Stream<Path> files = Stream.concat(Stream.of(directory), Files.list(directory))) {
+            for (Path file : files.toList()) {
+                if (Processes.owner(file) == user) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** It takes the user for a member of every group. */
+    private static boolean othersMayWrite(Path directory, int user) throws IOException {
+        for (Path each = directory; each != null; each = each.getParent()) {
+            if ((mode(each) & OTHERS_ENTER) == 0 && Processes.owner(each) != user) {
+                return false;
+            }
+        }
+        return (mode(directory) & OTHERS_WRITE) != 0;
+    }
+
+    private static int mode(Path file) throws IOException {
+        return (int) Files.getAttribute(file, "unix:mode");
+    }
+
+    /** A Zabra server locks its directory, so the caller would have found it here. */
+    private static boolean runsOnlyOtherServers(int user, DataDirs dirs) {
+        List<OwnerProcess> servers =
+                Processes.others().stream()
+                        .filter(pid -> Processes.isOf(user, pid))
+                        .map(OwnerProcess::read)
+                        .filter(each ->
+                                each.isZooKeeper()
+                                        ? each.isZooKeeperAlone()
+                                        : each.arguments().contains("server"))
+                        .toList();
+        return !servers.isEmpty()
+                && servers.stream()
+                        .allMatch(
+                                server -> !server.isZooKeeper() || server.namesOnlyOtherThan(dirs));
+    }
+}
