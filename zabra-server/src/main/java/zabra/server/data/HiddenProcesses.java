@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import zabra.server.config.DataDirs;
 
@@ -13,14 +14,52 @@ public final class HiddenProcesses {
     /** Linux gives this number to the namespace that has all processes of the machine. */
     private static final String WHOLE_MACHINE = "pid:[4026531836]";
 
+    private static final String UNKNOWN = "it cannot find out whether it sees all processes";
+
     private static final Pattern SHARED =
             Pattern.compile("nfs.*|cifs|smb.*|ceph|lustre|gfs2|ocfs2|gpfs|9p|virtiofs|fuse\\..*");
+
+    /** These programs of a login hide their files, and are no servers. */
+    private static final Set<String> OF_A_LOGIN =
+            Set.of(
+                    "sshd",
+                    "sshd-session",
+                    "ssh-agent",
+                    "gpg-agent",
+                    "systemd",
+                    "(sd-pam)",
+                    "su",
+                    "runuser",
+                    "sudo");
 
     private HiddenProcesses() {}
 
     /** Empty if the directory has no log, or if this process sees all that could write the log. */
     public static Optional<String> reason(DataDirs dirs) {
-        return WatchedLog.newest(dirs).flatMap(log -> reason(log, Processes.ROOT));
+        return WatchedLog.newest(dirs)
+                .flatMap(log -> reason(log, Processes.ROOT).or(() -> ofWriter(log)));
+    }
+
+    /** Names a process of the log's owner whose open files this process may not see. */
+    static Optional<String> ofWriter(Path log) {
+        try {
+            int writer = Processes.owner(log);
+            // The first process is root's, so the mount option hidepid hides it, too.
+            if (!Files.exists(Processes.ROOT.resolve("1"))) {
+                return Optional.of("the mount of /proc hides some processes");
+            }
+            return Processes.others().stream()
+                    .filter(pid -> Processes.isOf(writer, pid) && Processes.isHidden(pid))
+                    .filter(pid -> !OF_A_LOGIN.contains(Processes.status(pid, "Name")))
+                    .findFirst()
+                    .map(pid ->
+                            "it cannot see the open files of process "
+                                    + pid
+                                    + ", which has the user of the log, but another group or more"
+                                    + " capabilities");
+        } catch (IOException e) {
+            return Optional.of(UNKNOWN);
+        }
     }
 
     static Optional<String> reason(Path log, Path processes) {
@@ -42,7 +81,7 @@ public final class HiddenProcesses {
                     ? Optional.of("other machines can write to this file system (" + type + ")")
                     : Optional.empty();
         } catch (IOException e) {
-            return Optional.of("it cannot find out whether it sees all processes");
+            return Optional.of(UNKNOWN);
         }
     }
 }
