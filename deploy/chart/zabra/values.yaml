@@ -215,6 +215,8 @@ metrics:
     enabled: false
     # -- As those of the podMonitor.
     labels: {}
+    # -- false leaves the field keep_firing_for out of the alerts. A Prometheus operator before 0.66 and a Prometheus before 2.42 refuse that field.
+    keepFiring: true
   dashboard:
     # -- A ConfigMap that Grafana's sidecar finds by its label.
     enabled: false

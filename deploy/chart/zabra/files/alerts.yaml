@@ -1,6 +1,7 @@
 # Alerts for Prometheus. List this file under rule_files, and name the job that scrapes one ensemble "zabra".
 # For a second ensemble, give the targets of each ensemble a label "namespace". Or copy the file, and replace the name of the job.
-# Prometheus before 2.42 refuses this file. Delete the lines with keep_firing_for for such a version.
+# Prometheus before 2.42 refuses this file. For such a version, delete the lines with keep_firing_for, or give the chart
+# metrics.rules.keepFiring=false.
 groups:
   - name: zabra
     rules:

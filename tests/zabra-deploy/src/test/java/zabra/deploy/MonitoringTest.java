@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -194,6 +195,23 @@ final class MonitoringTest {
             assertThat(pod.findValues("name").stream().map(JsonNode::asText))
                     .contains(monitor.at("/spec/podMetricsEndpoints/0/port").asText());
         }
+    }
+
+    @Test
+    void oneValueLeavesOutTheFieldThatAnOldOperatorRefuses() {
+        JsonNode usual = alerts("");
+        assertThat(usual.findValues("keep_firing_for")).isNotEmpty();
+        // The values of an earlier release lack the key.
+        assertThat(alerts(", keepFiring: null")).isEqualTo(usual);
+
+        usual.findParents("keep_firing_for")
+                .forEach(rule -> ((ObjectNode) rule).remove("keep_firing_for"));
+        assertThat(alerts(", keepFiring: false")).isEqualTo(usual);
+    }
+
+    private static JsonNode alerts(String more) {
+        String values = "metrics: {rules: {enabled: true" + more + "}}";
+        return Deploy.find(Chart.render(Chart.NEW_CLUSTER, values), "PrometheusRule", "zabra");
     }
 
     @Test
