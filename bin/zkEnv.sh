@@ -28,6 +28,7 @@ fi
 # These files were written for a shell without -e, -u and pipefail. Options that they set end with them.
 zabra_options=$SHELLOPTS
 zabra_unreadable=
+zabra_functions=()
 for zabra_file in environment zookeeper-env.sh java.env; do
     # zkServer.sh runs itself again as another user. A second reading would append each flag twice.
     [[ (-f $ZOOCFGDIR/$zabra_file || -L $ZOOCFGDIR/$zabra_file) && -z ${ZABRA_ENV_READ:-} ]] || continue
@@ -35,6 +36,10 @@ for zabra_file in environment zookeeper-env.sh java.env; do
     # shellcheck disable=SC2034
     [ -r "$ZOOCFGDIR/$zabra_file" ] || zabra_unreadable=$ZOOCFGDIR/$zabra_file
     set +eu +o pipefail
+    # Defines the functions that the caller has exported, such as `module`. Zabra's scripts start without them.
+    if [ ${#zabra_functions[@]} = 0 ] && declare -F zabra_caller_functions >/dev/null; then
+        eval "$(zabra_caller_functions)"
+    fi
     [ $zabra_file != environment ] || JAVA_OPTS=
     # shellcheck disable=SC1090
     . "$ZOOCFGDIR/$zabra_file"
@@ -42,10 +47,12 @@ for zabra_file in environment zookeeper-env.sh java.env; do
         SERVER_JVMFLAGS="-XX:+IgnoreUnrecognizedVMOptions $JAVA_OPTS ${SERVER_JVMFLAGS:-}"
     fi
 done
+# Removes the caller's functions again, because one of them may have the name of a program that the scripts run.
+[ ${#zabra_functions[@]} = 0 ] || unset -f -- "${zabra_functions[@]}"
 for zabra_option in allexport errexit nounset pipefail; do
     case :$zabra_options: in *:$zabra_option:*) set -o $zabra_option ;; *) set +o $zabra_option ;; esac
 done
-unset zabra_file zabra_option zabra_options ZABRA_ENV_READ
+unset zabra_file zabra_functions zabra_option zabra_options ZABRA_ENV_READ
 
 ZOOCFG=${ZOOCFG:-zoo.cfg}
 export ZOOBINDIR ZOOCFGDIR ZOOCFG

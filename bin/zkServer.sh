@@ -22,7 +22,8 @@ fi
 # print-cmd must find out which variables the environment files change.
 zabra_inherited=$'\n'
 if [ "${1:-}" = print-cmd ]; then
-    for zabra_name in $(compgen -e); do zabra_inherited+=$zabra_name=${!zabra_name:-}$'\n'; done
+    zabra_names=$(zabra_exported_names) || exit
+    for zabra_name in $zabra_names; do zabra_inherited+=$zabra_name=${!zabra_name:-}$'\n'; done
 fi
 zabra_caller_home=${HOME:-} zabra_caller_cache=${XDG_CACHE_HOME:-}
 . "$ZOOBINDIR/zkEnv.sh"
@@ -302,10 +303,10 @@ stop() {
     echo STOPPED
 }
 
-# What a server answers to srvr at HOST PORT.
+# What a server answers to srvr at HOST PORT, or Bash's error.
 srvr() {
     # shellcheck disable=SC2016
-    within 10 "$BASH" -p -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "$1" "$2" 2>/dev/null
+    LC_ALL=C within 10 "$BASH" -p -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "$1" "$2" 2>&1
 }
 
 # secure_srvr FLAGS: the same with TLS, whatever the user's flags say.
@@ -335,6 +336,9 @@ status() {
         fi
     else
         answer=$(srvr "$host" "$port")
+        # A Bash that was built without network redirections takes /dev/tcp for a file.
+        [[ $answer != *"/dev/tcp/"*"No such file"* ]] ||
+            answer=$(unset ZABRA_TLS && CLIENT_JVMFLAGS=-Dzookeeper.client.secure=false "$ZOOBINDIR/zabra" ask srvr --server "$host:$port")
     fi
     if ! printf '%s\n' "$answer" | grep '^Mode: '; then
         echo "Error contacting service. It is probably not running."
@@ -348,8 +352,9 @@ quoted() { printf '"%s"' "$(printf '%s\n' "$1" | LC_ALL=C sed 's/["$`\\]/\\&/g')
 # Prints a command for the same server: with the JVM's settings, and with every variable that the environment files export.
 print_command() {
     local zabra_name zabra_value
+    zabra_names=$(zabra_exported_names) || return
     printf env
-    for zabra_name in $(compgen -e); do
+    for zabra_name in $zabra_names; do
         zabra_value=${!zabra_name:-}
         case $zabra_name in
             _ | PWD | OLDPWD | SHELLOPTS | ZOOBINDIR | ZOOCFG | CLIENT_JVMFLAGS) continue ;;

@@ -27,9 +27,9 @@ need_programs() {
 java_places() {
     local name
     printf '%s\n' "${ZABRA_JAVA_HOME:-}"
-    while read -r name; do
+    for name in "${!JAVA@}"; do
         [[ ! $name =~ ^JAVA[0-9A-Z_]*_HOME(_[0-9A-Z_]+)?$ ]] || printf '%s\n' "${!name}"
-    done < <(compgen -v)
+    done
     printf '%s\n' /usr/lib/jvm/* /usr/java/* /opt/java/* "${HOME:-}"/.jdks/* "${HOME:-}"/.sdkman/candidates/java/* \
         /Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
 }

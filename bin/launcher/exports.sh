@@ -3,17 +3,19 @@
 # the commands that export the server's variables. What the files print goes to descriptor 3.
 zabra_line=$1
 shift
+# shellcheck source=bin/launcher/shell.sh
+. "$ZOOBINDIR/launcher/shell.sh"
 # shellcheck source=/dev/null
 . "$ZOOBINDIR/zkEnv.sh" 2>&1 >&3
 # shellcheck source=bin/launcher/shell.sh
 . "$ZOOBINDIR/launcher/shell.sh"
 zabra_merge_flags
+zabra_names=$(zabra_exported_names) || exit
 printf '\n%s\n' "$zabra_line"
-# With Bash 3.2, `export -p` would also print names that no shell can set.
 zabra_quote="'\"'\"'"
-for zabra_name in $(compgen -e); do
+for zabra_name in $zabra_names; do
     # Skips ZABRA_CHECK_*, because the check has newer values.
-    [[ $zabra_name =~ ^[A-Za-z_][A-Za-z0-9_]*$ && $zabra_name != ZABRA_CHECK_* ]] || continue
+    [[ $zabra_name != ZABRA_CHECK_* ]] || continue
     zabra_value=${!zabra_name:-}
     zabra_value=${zabra_value//\'/$zabra_quote}
     printf "export %s='%s'\n" "$zabra_name" "$zabra_value"

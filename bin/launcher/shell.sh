@@ -8,3 +8,12 @@ IFS=$' \t\n'
 set +o posix +o noclobber +o noglob
 shopt -u failglob nocaseglob nocasematch nullglob
 export -n BASHOPTS SHELLOPTS
+
+# Prints the names of the exported variables, without those that no shell can set. Some builds of Bash have no compgen.
+# Bash escapes each " and $ inside a value, so the pattern skips the further lines of a value.
+zabra_exported_names() {
+    export -p | LC_ALL=C sed -nE 's/^declare -[A-Za-z]+ ([A-Za-z_][A-Za-z0-9_]*)=["$].*/\1/p'
+}
+
+# Prints the commands that define the caller's exported functions. zkEnv.sh gives these functions to the environment files.
+zabra_caller_functions() { "$BASH" -- "$ZOOBINDIR/launcher/functions.sh" 2>/dev/null; }

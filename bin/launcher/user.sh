@@ -20,7 +20,7 @@ file_problems() {
         newest=$(ls -t "$directory"/log.* 2>/dev/null | sed -n 1p)
         [ -z "$newest" ] || unwritable "$newest"
         # shellcheck disable=SC2016
-        "${as_owner[@]}" sh -c 'for file in "$0"/log.* "$0"/snapshot.* "$0"/*Epoch "$0"/zabra.lock; do
+        "${as_owner[@]}" "$BASH" -p -c 'for file in "$0"/log.* "$0"/snapshot.* "$0"/*Epoch "$0"/zabra.lock; do
             [ -r "$file" ] || [ ! -e "$file" ] || echo "cannot read $file"; done' "$directory"
     done
     [ "$verb" != start-foreground ] || return 0

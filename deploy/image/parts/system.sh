@@ -120,16 +120,22 @@ get_packages() {
     rm -rf "$1/partial" "$1/lock"
 }
 
+# has_package DIRECTORY NAME
+has_package() {
+    local files=("$1/$2"_*.deb)
+    [ -e "${files[0]:-}" ]
+}
+
 # complete_packages DIRECTORY: adds the packages that it lacks. An earlier version of this script may have filled it.
 complete_packages() {
     local name package missing=
-    for name in "${PACKAGES[@]}"; do compgen -G "$1/${name}_*.deb" >/dev/null || missing=yes; done
+    for name in "${PACKAGES[@]}"; do has_package "$1" "$name" || missing=yes; done
     [ -n "$missing" ] || return 0
     get_packages "$work/packages"
     mkdir -p "$1"
     for package in "$work"/packages/*.deb; do
         name=${package##*/}
-        compgen -G "$1/${name%%_*}_*.deb" >/dev/null || cp "$package" "$1/"
+        has_package "$1" "${name%%_*}" || cp "$package" "$1/"
     done
 }
 

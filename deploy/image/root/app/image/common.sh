@@ -35,8 +35,10 @@ words() {
 
 # name_unused PREFIX PATTERN...: logs the variables with that prefix whose rest matches none of the patterns.
 name_unused() {
-    local name known unused=
-    for name in $(compgen -e "$1"); do
+    local name names known unused=
+    eval "names=\${!$1*}"
+    for name in $names; do
+        [[ $(declare -p "$name") == "declare -x"* ]] || continue
         # Kubernetes sets such variables for each service.
         [[ ! $name =~ _SERVICE_(HOST|PORT)|_PORT_[0-9]+_ && ${!name:-} != tcp://* ]] || continue
         for known in "${@:2}"; do

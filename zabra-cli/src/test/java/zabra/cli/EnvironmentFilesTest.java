@@ -511,6 +511,51 @@ final class EnvironmentFilesTest {
         assertThat(changed).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {CHECK, "bin/zabra check conf/zoo.cfg", "bin/zkServer.sh print-cmd"})
+    void aBashWithoutCompgenGetsTheFlags(String command) throws Exception {
+        write("conf/java.env", "enable -n compgen 2>/dev/null; JVMFLAGS=-Dmine");
+        assertThat(javaCommand(command)).contains("-Dmine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"environment", "zookeeper-env.sh", "java.env"})
+    void onlyTheEnvironmentFilesGetTheCallersFunctions(String file) throws Exception {
+        write("conf/" + file, "module load mine; JVMFLAGS=\"$JVMFLAGS -D$(sed)\"");
+        write(
+                "login",
+                """
+                module() { add-flag "-D$2"; }
+                add-flag() { JVMFLAGS=$1; }
+                sed() { echo seen; }
+                export -f module add-flag sed
+                for f in cat cd declare dirname enable eval grep id kill printf read unset; do
+                    builtin eval "$f() { echo WRONG; }"; export -f $f
+                done
+                """);
+        for (String use : USES) {
+            Outcome outcome = run(". ./login; bin/" + use);
+            assertThat(outcome.code()).as(outcome.said()).isZero();
+            assertThat(outcome.said()).as(use).doesNotContain("not found", "WRONG");
+        }
+        for (String command :
+                List.of(
+                        START,
+                        CHECK,
+                        "bin/zabra check conf/zoo.cfg",
+                        "bin/zkCli.sh",
+                        "bin/zkServer.sh print-cmd")) {
+            assertThat(javaCommand(". ./login; " + command)).as(command).contains("-Dmine -Dseen");
+        }
+    }
+
+    @Test
+    void aScriptThatReadsZkEnvKeepsItsFunctions() throws Exception {
+        write("conf/java.env", "module");
+        assertThat(run("module() { echo a; }; export -f module; . bin/zkEnv.sh; module").said())
+                .isEqualTo("a\na\n");
+    }
+
     @Test
     void aCheckGetsEachValueUnchanged() throws Exception {
         String value = "~/a 'b' \"$c\" & \\\n`d`";

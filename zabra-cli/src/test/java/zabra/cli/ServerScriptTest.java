@@ -153,6 +153,27 @@ final class ServerScriptTest {
         assertThat(shell("chmod -R a+rX .; [ \"$(" + start + ")\" = '/own /cache' ]")).isZero();
     }
 
+    @Test
+    void theOwnersServerGetsTheFlagsOfAnExportedFunction() throws Exception {
+        assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
+        install("echo \"$(id -un) $JVMFLAGS\"");
+        Files.writeString(home.resolve("conf/java.env"), "module");
+        Files.writeString(
+                directory.resolve("login"),
+                "module() { JVMFLAGS+=-Da; }; export -f module; my*/bin/zkServer.sh"
+                        + " start-foreground");
+        assertThat(shell("mkdir data; chown nobody data; chmod -R a+rX .")).isZero();
+        assertThat(shell("[ \"$(JVMFLAGS= bash login)\" = 'nobody -Da' ]")).isZero();
+    }
+
+    @Test
+    void aBashWithoutNetworkRedirectionsAsksWithJava() throws Exception {
+        configure("clientPort=2181");
+        program("timeout", "echo 'bash: /dev/tcp/localhost/2181: No such file or directory' >&2");
+        install("echo \"Mode: $*\"");
+        assertThat(run("status").said()).endsWith("Mode: ask srvr --server localhost:2181\n");
+    }
+
     private int shell(String commands) throws Exception {
         return new ProcessBuilder("sh", "-ec", commands)
                 .directory(directory.toFile())

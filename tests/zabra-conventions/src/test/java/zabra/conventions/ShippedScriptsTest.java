@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The scripts that run on users' machines work with a full or read-only {@code /tmp}. */
+/**
+ * The scripts that run on users' machines work with a full or read-only {@code /tmp}, and with a
+ * Bash that was built without its interactive features.
+ */
 final class ShippedScriptsTest {
     private static final Pattern SHIPPED =
             Pattern.compile("bin/(zabra|launcher/.*|zk.*)|deploy/(image/root|package|chart)/.*");
@@ -22,8 +25,20 @@ final class ShippedScriptsTest {
      */
     private static final Pattern FORBIDDEN = Pattern.compile("<<|\\bmktemp\\b|< <\\(");
 
+    private static final Pattern OPTIONAL_BUILTIN =
+            Pattern.compile("^([^#]*[(;&|])?\\s*(compgen|compopt|complete|bind|history|fc) ");
+
     @Test
     void noneNeedsATemporaryFileOrIgnoresAFailedInput() throws IOException {
+        assertThat(linesWith(FORBIDDEN)).as("use a variable, a pattern or a pipe").isEmpty();
+    }
+
+    @Test
+    void noneNeedsABuiltinThatABashMayLack() throws IOException {
+        assertThat(linesWith(OPTIONAL_BUILTIN)).isEmpty();
+    }
+
+    private static List<String> linesWith(Pattern pattern) throws IOException {
         Repository repository = Repository.ofWorkingDirectory();
         List<String> scripts = new ArrayList<>();
         List<String> found = new ArrayList<>();
@@ -32,11 +47,11 @@ final class ShippedScriptsTest {
             if (SHIPPED.matcher(name).matches()) {
                 scripts.add(name);
                 Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-                        .filter(FORBIDDEN.asPredicate())
+                        .filter(pattern.asPredicate())
                         .forEach(line -> found.add(name + ": " + line.strip()));
             }
         }
         assertThat(scripts).contains("bin/zabra", "bin/zkServer.sh", "deploy/package/setup.sh");
-        assertThat(found).as("use a variable, a pattern or a pipe").isEmpty();
+        return found;
     }
 }
