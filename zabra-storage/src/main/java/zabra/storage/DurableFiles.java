@@ -17,6 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -39,6 +41,8 @@ public final class DurableFiles {
     }
 
     private static final int LINKS_MAX = 40;
+
+    private static final Duration LEFTOVER_AGE = Duration.ofMinutes(10);
 
     private static final Pattern UNSUPPORTED =
             Pattern.compile("Invalid argument|[Nn]ot supported|not implemented");
@@ -280,14 +284,18 @@ public final class DurableFiles {
         return target;
     }
 
+    /** Removes old temporary files. A new one may belong to another process that still writes. */
     private static void removeLeftovers(Path file) throws IOException {
+        long abandoned = Instant.now().minus(LEFTOVER_AGE).toEpochMilli();
         Pattern name = Pattern.compile(Pattern.quote("." + file.getFileName()) + "\\.\\d+\\.tmp");
         try (DirectoryStream<Path> leftovers =
                 Files.newDirectoryStream(
                         file.getParent(),
                         each -> name.matcher(each.getFileName().toString()).matches())) {
             for (Path leftover : leftovers) {
-                Files.deleteIfExists(leftover);
+                if (leftover.toFile().lastModified() < abandoned) {
+                    Files.deleteIfExists(leftover);
+                }
             }
         }
     }

@@ -10,6 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,10 +101,23 @@ final class DurableFilesTest {
     @Test
     void removesWhatACrashLeft() throws IOException {
         Path file = old("zoo.cfg", "rw-r--r--");
-        old(".zoo.cfg.123.tmp", "rw-------");
+        Files.setLastModifiedTime(old(".zoo.cfg.123.tmp", "rw-------"), FileTime.fromMillis(1));
         Path other = old(".zoo.cfg.dynamic.123.tmp", "rw-------");
+        Files.setLastModifiedTime(other, FileTime.fromMillis(1));
         DurableFiles.replace(file, NEW);
         assertThat(files()).containsExactlyInAnyOrder(file, other);
+    }
+
+    @Test
+    void twoWritersOfOneFileBothSucceed() throws IOException {
+        Path file = old("zoo.cfg", "rw-r--r--");
+        DurableFiles.replace(
+                file,
+                out -> {
+                    DurableFiles.replace(file, _ -> {});
+                    NEW.writeTo(out);
+                });
+        assertThat(file).hasContent("new");
     }
 
     @Test
