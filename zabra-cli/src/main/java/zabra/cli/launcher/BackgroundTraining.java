@@ -71,7 +71,7 @@ final class BackgroundTraining {
         this.room = room;
     }
 
-    /** Null if the JVM has taken its cache, or if nobody has named one. */
+    /** Null if nobody has named a cache, or if the JVM has taken its cache, which it then keeps. */
     static BackgroundTraining ifNeeded() {
         boolean named =
                 System.getProperty("zabra.aot") != null || System.getProperty(DECLINED) != null;
@@ -80,6 +80,10 @@ final class BackgroundTraining {
                         && System.getProperty(StaleCache.PROPERTY) == null;
         // A JVM that refuses the cache does not fall back on the JDK's archive, and shares nothing.
         if (!named || (offered && System.getProperty("java.vm.info").contains("sharing"))) {
+            String taken = System.getProperty("zabra.aot");
+            if (taken != null) {
+                new CacheFile(Path.of(taken)).keep();
+            }
             return null;
         }
         String launcher = System.getProperty("zabra.launcher");
@@ -108,6 +112,11 @@ final class BackgroundTraining {
     private void run() {
         try {
             train().ifPresent(BackgroundTraining::sayWhy);
+            if (request != null) {
+                // The next start needs the cache, in whichever of the two places it is.
+                request.cache().keep();
+                request.cache().in(request.privateDirectory()).keep();
+            }
         } catch (IOException | OutOfMemoryError e) {
             // The machine may have refused a process or a thread only for a moment.
             if (failures++ == 0) {

@@ -1,16 +1,20 @@
 package zabra.tools.aot;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import zabra.storage.UseLock;
 
 /**
  * A cache, whose name says what it fits. {@code bin/zabra} chooses the name: a checksum of the jars
@@ -20,6 +24,9 @@ import java.util.stream.Stream;
 public record CacheFile(Path path) {
     /** Users may keep their own archives in the same directory. */
     private static final Pattern OURS = Pattern.compile("zabra-\\d+(-\\d+)?(_.+)?\\.(aot|jsa)");
+
+    /** Holds the channels of {@link #keep}, because the garbage collector would close them. */
+    private static final List<FileChannel> KEPT = new CopyOnWriteArrayList<>();
 
     /** Whether it is an AOT cache. The other kind is a class archive, which fits more flags. */
     boolean isLinked() {
@@ -51,6 +58,29 @@ public record CacheFile(Path path) {
         }
     }
 
+    /**
+     * Keeps other processes from removing this cache until this process ends. Another machine or
+     * container cannot see this process, and a JVM can crash if NFS loses a file that it has
+     * mapped.
+     */
+    public void keep() {
+        try {
+            FileChannel channel = FileChannel.open(path);
+            KEPT.add(channel);
+            var _ = UseLock.isRefused(channel, true);
+        } catch (IOException ignored) {
+            // There is no such cache.
+        }
+    }
+
+    private static boolean isKept(Path cache) {
+        try (FileChannel channel = FileChannel.open(cache, StandardOpenOption.WRITE)) {
+            return UseLock.isRefused(channel, false);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Removes the caches beside this one that belong to other jars or to another Java. */
     void removeOutdated() throws IOException {
         removeOthers(name -> !checksum(name).equals(checksum(name())));
@@ -71,7 +101,8 @@ public record CacheFile(Path path) {
                 if (OURS.matcher(name).matches()
                         && !name.equals(name())
                         && chosen.test(name)
-                        && !running.contains(name)) {
+                        && !running.contains(name)
+                        && !isKept(each)) {
                     Files.deleteIfExists(each);
                 }
             }

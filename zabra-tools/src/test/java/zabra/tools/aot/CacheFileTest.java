@@ -73,6 +73,15 @@ final class CacheFileTest {
         }
     }
 
+    /** No command line names this cache, as if its server ran on another machine. */
+    @Test
+    void aKeptCacheStays() throws IOException {
+        Path used = Files.createFile(directory.resolve("zabra-7-8.jsa"));
+        new CacheFile(used).keep();
+        new CacheFile(directory.resolve(NEW)).removeOutdated();
+        assertThat(used).exists();
+    }
+
     @Test
     void aJarIsTheModelForTheOwnerAndModeOfACache(@TempDir Path lib) throws IOException {
         CacheFile cache = new CacheFile(lib.resolve("zabra-1.aot"));
