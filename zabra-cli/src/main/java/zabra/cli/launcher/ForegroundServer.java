@@ -62,6 +62,7 @@ public final class ForegroundServer {
             boolean untilEof,
             PrintWriter err,
             List<String> problems) {
+        System.setProperty(LogConfigurator.OF_SERVER, "true");
         LoadedConfig loaded = read(ConfigReader.ofThisProcess(), file, overrides, err, problems);
         if (loaded == null) {
             settleLog(file);

@@ -35,8 +35,14 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
 
     static final String DEFAULT_FILE = "zabra.log";
 
+    /** The property that is true in a server. A command never takes a server's file away. */
+    static final String OF_SERVER = "zabra.log.ofServer";
+
     private static final String FILE_SIZE_MAX = "50MB";
     private static final int OLD_FILES = 10;
+
+    /** Limits the search, because a faulty file system may refuse every lock. */
+    private static final int FILES_TRIED = 100;
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
@@ -64,8 +70,8 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         start.setAdditive(false);
         String directory = setting(DIRECTORY, "");
         String path = directory + "/" + setting("ZOO_LOG_FILE", DEFAULT_FILE);
-        OutputStreamAppender<ILoggingEvent> file =
-                consoleOnly || directory.isEmpty() ? null : file(path);
+        RollingFileAppender<ILoggingEvent> file =
+                consoleOnly || directory.isEmpty() ? null : freeFile(directory, path);
         boolean failed = file != null && !file.isStarted();
         // Where there are files of the log, the system's journal need not have all of it, too.
         root.addAppender(console(consoleOnly, failed ? "" : setting("ZABRA_CONSOLE_LEVEL", "")));
@@ -73,11 +79,15 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
             root.warn(
                     "{} cannot be written, so the whole log goes to standard output. Let this user"
                             + " write it, or change {}",
-                    path,
+                    file.getFile(),
                     DIRECTORY);
         } else if (file != null) {
             root.addAppender(file);
             start.addAppender(file);
+            if (!file.getFile().equals(path.strip())) {
+                root.warn(
+                        "Another server logs to {}, so this one logs to {}", path, file.getFile());
+            }
         }
         broken.ifPresent(why -> root.warn("Using the default log settings, because {}", why));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
@@ -99,8 +109,27 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         return console;
     }
 
+    /**
+     * Opens the first file that no other server has: the usual one, then the one with ZooKeeper's
+     * name, which contains the user and the host, then that name with a number.
+     */
+    private RollingFileAppender<ILoggingEvent> freeFile(String directory, String usual) {
+        String own = directory + "/" + setting("zookeeper.log.file", DEFAULT_FILE);
+        RollingFileAppender<ILoggingEvent> file = file(usual);
+        for (int number = 1;
+                number <= FILES_TRIED && file instanceof LockedLogFile locked && locked.isTaken();
+                number++) {
+            file.stop();
+            file = file(number == 1 ? own : own.replaceFirst("(\\.log)?$", "-" + number + "$1"));
+        }
+        return file;
+    }
+
     private RollingFileAppender<ILoggingEvent> file(String path) {
-        RollingFileAppender<ILoggingEvent> file = new RollingFileAppender<>();
+        RollingFileAppender<ILoggingEvent> file =
+                Boolean.parseBoolean(setting(OF_SERVER, ""))
+                        ? new LockedLogFile()
+                        : new RollingFileAppender<>();
         file.setFile(path);
         SizeBasedTriggeringPolicy<ILoggingEvent> size = new SizeBasedTriggeringPolicy<>();
         size.setContext(getContext());

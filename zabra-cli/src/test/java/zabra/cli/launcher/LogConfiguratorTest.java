@@ -12,6 +12,7 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.core.rolling.RollingFileAppender;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +99,43 @@ final class LogConfiguratorTest {
                         appender(context, Logger.ROOT_LOGGER_NAME, CONSOLE)
                                 .getCopyOfAttachedFiltersList())
                 .isEmpty();
+    }
+
+    private LoggerContext logging(boolean ofServer) {
+        return configured(
+                Map.of(
+                        LogConfigurator.DIRECTORY,
+                        directory.toString(),
+                        LogConfigurator.OF_SERVER,
+                        Boolean.toString(ofServer),
+                        "zookeeper.log.file",
+                        "host.log",
+                        "ZABRA_CONSOLE_LEVEL",
+                        "OFF"));
+    }
+
+    @Test
+    void serversWithOneDirectoryHaveAFileEach() {
+        LoggerContext first = logging(true);
+        ((RollingFileAppender<?>) appender(first, Logger.ROOT_LOGGER_NAME, "FILE")).rollover();
+        List<LoggerContext> servers = List.of(first, logging(true), logging(true));
+        for (int i = 0; i < servers.size(); i++) {
+            servers.get(i).getLogger("a.B").info("line {}", i);
+        }
+        servers.forEach(LoggerContext::stop);
+
+        assertThat(directory.resolve("zabra.log")).content().hasLineCount(1).contains("line 0");
+        assertThat(directory.resolve("host.log")).content().contains("Another server", "line 1");
+        assertThat(directory.resolve("host-2.log")).content().contains("line 2");
+    }
+
+    @Test
+    void aServerKeepsTheUsualNameAfterARestartAndBesideACommand() {
+        LoggerContext command = logging(false);
+        logging(true).stop();
+        logging(true).stop();
+        command.stop();
+        assertThat(directory.toFile().list()).containsExactly("zabra.log");
     }
 
     @Test
