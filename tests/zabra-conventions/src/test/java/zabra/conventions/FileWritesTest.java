@@ -52,6 +52,7 @@ final class FileWritesTest {
                     // They lock a file, append to one, or make one that must not exist yet.
                     "zabra.storage.DirectoryLock",
                     "zabra.server.telemetry.audit.SessionFile",
+                    "zabra.tools.aot.CacheFile",
                     "zabra.tools.aot.TrainingDirectory",
                     "zabra.tools.canary.StateLock",
                     "zabra.tools.files.LogTool",
