@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import zabra.network.address.ResolvedName;
 import zabra.network.client.EventLoops.LoopContext;
 import zabra.network.sasl.SaslServers;
 import zabra.network.threads.Work;
@@ -193,7 +194,9 @@ public final class ClientListener {
             throws IOException {
         ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw bindFailure(bound.cause());
+            throw bindFailure(
+                    bound.cause(),
+                    address instanceof InetSocketAddress port ? ResolvedName.note(port) : "");
         }
         return bound.channel();
     }
@@ -228,13 +231,13 @@ public final class ClientListener {
     }
 
     /** As a plain socket says it, whichever transport it was. */
-    private static IOException bindFailure(Throwable cause) {
+    private static IOException bindFailure(Throwable cause, String note) {
         if (!(cause instanceof IOException)) {
             return new IOException("the client port cannot be bound: " + cause, cause);
         }
         String message = String.valueOf(cause.getMessage());
         BindException failure =
-                new BindException(message.substring(message.lastIndexOf(": ") + 1).strip());
+                new BindException(message.substring(message.lastIndexOf(": ") + 1).strip() + note);
         failure.initCause(cause);
         return failure;
     }

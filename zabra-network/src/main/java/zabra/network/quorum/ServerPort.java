@@ -2,6 +2,7 @@ package zabra.network.quorum;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.address.ResolvedName;
 import zabra.peer.network.Wire;
 import zabra.protocol.quorum.PeerAddress;
 
@@ -191,7 +193,8 @@ final class ServerPort {
                         listeners.put(configured, result.channel());
                         bound.complete(result.channel());
                     } else {
-                        bound.completeExceptionally(result.cause());
+                        String why = result.cause().getMessage() + ResolvedName.note(address);
+                        bound.completeExceptionally(new IOException(why, result.cause()));
                     }
                 });
     }

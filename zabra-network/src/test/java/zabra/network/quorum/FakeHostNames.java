@@ -19,7 +19,13 @@ final class FakeHostNames implements HostNames {
 
     /** From now on that is the address of {@code host}. */
     void put(String host, String literal) {
-        known.put(host, InetAddress.ofLiteral(literal));
+        try {
+            known.put(
+                    host,
+                    InetAddress.getByAddress(host, InetAddress.ofLiteral(literal).getAddress()));
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException(literal, e);
+        }
     }
 
     /**

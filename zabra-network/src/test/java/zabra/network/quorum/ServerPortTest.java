@@ -55,6 +55,14 @@ class ServerPortTest {
     }
 
     @Test
+    void aNameWithAForeignAddressIsAnErrorThatNamesTheAddress() {
+        names.put("later", "192.0.2.7");
+        assertThatExceptionOfType(QuorumBindException.class)
+                .isThrownBy(() -> port(1).open(List.of(LATER)))
+                .withMessageContaining("(later has the address 192.0.2.7). Check that myid");
+    }
+
+    @Test
     void oneOfSeveralAddressesIsEnoughAndTheOthersFollow() throws QuorumBindException {
         names.putLater("later", 5, "127.0.0.1");
         ServerPort port = port(1);

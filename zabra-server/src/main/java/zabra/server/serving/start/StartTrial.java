@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
+import zabra.network.address.ResolvedName;
 import zabra.network.tls.Certificates;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
@@ -241,7 +242,11 @@ public final class StartTrial {
                         port.name().equals(NeededPort.QUORUM)
                                 ? ": check the number in myid, and the server line with that number"
                                 : "";
-                throw new IOException(port + " is not an address of this machine" + hint);
+                throw new IOException(
+                        port
+                                + " is not an address of this machine"
+                                + ResolvedName.note(port.address())
+                                + hint);
             }
         }
     }

@@ -1,0 +1,2 @@
+/** Describes the addresses of ports in messages. */
+package zabra.network.address;
