@@ -57,6 +57,7 @@ public final class PeerHarness {
     /** The same for rare events of sessions and ensembles. */
     final List<String> warnings = new ArrayList<>();
 
+    final List<String> badRequests = new ArrayList<>();
     final List<Limit> limits = new ArrayList<>();
     boolean snapshotting;
     long snapshotIdleMillis;
@@ -173,6 +174,16 @@ public final class PeerHarness {
         @Override
         public AuditTrail auditTrail() {
             return new Trail();
+        }
+
+        @Override
+        public void unknownOperation(String address, int code) {
+            badRequests.add(address + " " + code);
+        }
+
+        @Override
+        public void undecodable(String address, OpCode op) {
+            badRequests.add(address + " " + op);
         }
 
         @Override

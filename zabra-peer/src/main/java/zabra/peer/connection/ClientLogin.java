@@ -140,7 +140,7 @@ final class ClientLogin {
             lane.unlock();
             outcome = authenticate(in);
         } catch (MarshallingException e) {
-            return malformed(xid);
+            return malformed(xid, OpCode.AUTH);
         }
         if (outcome instanceof Authentication.Accepted(List<Id> proved) && !add(proved)) {
             outcome = Authentication.REFUSED;
@@ -191,7 +191,7 @@ final class ClientLogin {
         try {
             token = in.readBuffer();
         } catch (MarshallingException e) {
-            return malformed(xid);
+            return malformed(xid, OpCode.SASL);
         }
         // An exchange computes for a while, and writers must not wait for it.
         lane.unlock();
@@ -222,7 +222,8 @@ final class ClientLogin {
         return required ? ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH : ErrorCode.AUTHFAILED;
     }
 
-    private Next malformed(int xid) {
+    private Next malformed(int xid, OpCode op) {
+        context.events.undecodable(transport.remoteAddress(), op);
         ReplyFrames.writeReply(
                 lane.out, xid, context.replica.lastZxid(), ErrorCode.MARSHALLINGERROR);
         return Next.STAY;

@@ -130,7 +130,8 @@ final class RequestDispatcher implements FrameInput.Owner {
             return true;
         }
         int xid = in.readInt();
-        OpCode op = context.shared.extensions().operation(in.readInt());
+        int code = in.readInt();
+        OpCode op = context.shared.extensions().operation(code);
         if (length > context.limits.maxFrameBytes() && !KeeperFrames.mayBeLong(op)) {
             badLength(length);
             return true;
@@ -143,6 +144,9 @@ final class RequestDispatcher implements FrameInput.Owner {
             flow.pause();
             connection.place.flushSoon();
             return false;
+        }
+        if (route == Route.UNKNOWN) {
+            context.events.unknownOperation(connection.remoteAddress(), code);
         }
         if (route.isLimited() && login.isEnough()) {
             Verdict verdict = check(xid, op, route);

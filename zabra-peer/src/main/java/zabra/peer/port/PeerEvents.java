@@ -12,6 +12,7 @@ import zabra.peer.ensemble.RareBranch;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.Wait;
 import zabra.protocol.Id;
+import zabra.protocol.OpCode;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 
 /** Receives the reports of a peer, for logs and counters. Any thread; must not block. */
@@ -32,6 +33,12 @@ public interface PeerEvents {
     default void largeRequestRefused(int bytes) {}
 
     default void frameTooLong(String remoteAddress, int length, int max) {}
+
+    /** A client has sent an operation that this server does not offer to clients. */
+    default void unknownOperation(String remoteAddress, int code) {}
+
+    /** The bytes of a request do not fit its operation. A multi may also have been too large. */
+    default void undecodable(String remoteAddress, OpCode op) {}
 
     /** A request from that address was refused, or its connection closed. */
     default void limitReached(Limit limit, String remoteAddress) {}

@@ -154,6 +154,7 @@ public final class ReadExecutor {
         } catch (MarshallingException e) {
             pieces.discard();
             out.truncate(mark);
+            events.undecodable(connection.remoteAddress(), op);
             ReplyFrames.writeReply(out, xid, tree.lastZxid(), ErrorCode.MARSHALLINGERROR);
         }
         scratch.checks.forget();

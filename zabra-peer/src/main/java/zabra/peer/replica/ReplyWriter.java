@@ -1,15 +1,10 @@
 package zabra.peer.replica;
 
 import zabra.peer.exchange.OutputBatch;
-import zabra.peer.output.ReplyFrames;
-import zabra.protocol.ErrorCode;
-import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
-import zabra.protocol.MarshallingException;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
-import zabra.protocol.Slice;
 import zabra.protocol.Stat;
 import zabra.protocol.txn.Txn;
 
@@ -108,14 +103,7 @@ final class ReplyWriter {
     }
 
     /** The reply repeats the path, even if it is invalid. */
-    static void writeSync(JuteWriter out, int xid, long zxid, Slice body) {
-        String path;
-        try {
-            path = new JuteReader(body).readString();
-        } catch (MarshallingException e) {
-            ReplyFrames.writeReply(out, xid, zxid, ErrorCode.MARSHALLINGERROR);
-            return;
-        }
+    static void writeSync(JuteWriter out, int xid, long zxid, String path) {
         int frame = out.beginFrame();
         ReplyHeader.write(out, xid, zxid, 0);
         out.writeString(path);

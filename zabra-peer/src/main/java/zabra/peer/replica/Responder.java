@@ -20,6 +20,7 @@ import zabra.peer.stats.ReplicaStats;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
@@ -105,6 +106,11 @@ final class Responder {
             complete(request, OutputBatch.Kind.ABORT);
             return;
         }
+        if (request.op() == OpCode.MULTI
+                && txn instanceof Txn.Failed(int error)
+                && error == ErrorCode.MARSHALLINGERROR.code()) {
+            reportUndecodable(request);
+        }
         JuteWriter out = request.connection().batch().frames;
         if (request.isKeeperWrite() && txn instanceof Txn.Multi multi && !multi.isFailed()) {
             if (!KeeperReplies.answer(request, multi, tree.lastZxid(), audit, replies, out)) {
@@ -142,6 +148,9 @@ final class Responder {
         if (refusal == null && request.op() != OpCode.SYNC && !access.allows(request)) {
             refusal = ErrorCode.NOAUTH;
         }
+        if (refusal == ErrorCode.MARSHALLINGERROR) {
+            reportUndecodable(request);
+        }
         if (refusal != null) {
             audit.answered(request, null);
             ReplyFrames.writeReply(batch.frames, request.xid(), tree.lastZxid(), refusal);
@@ -150,8 +159,7 @@ final class Responder {
                 return;
             }
         } else if (request.op() == OpCode.SYNC) {
-            ReplyWriter.writeSync(
-                    batch.frames, request.xid(), tree.lastZxid(), request.body().bytes());
+            answerSync(request, batch.frames);
         } else if (!read(request, batch.frames)) {
             complete(request, OutputBatch.Kind.ABORT);
             return;
@@ -161,6 +169,20 @@ final class Responder {
         if (refusal == null) {
             slow.answered(request, null, 0, nowMicros, wallMillis);
         }
+    }
+
+    private void answerSync(ClientRequest request, JuteWriter out) {
+        try {
+            String path = bodyReader.wrap(request.body().bytes()).readString();
+            ReplyWriter.writeSync(out, request.xid(), tree.lastZxid(), path);
+        } catch (MarshallingException e) {
+            reportUndecodable(request);
+            ReplyFrames.writeReply(out, request.xid(), tree.lastZxid(), ErrorCode.MARSHALLINGERROR);
+        }
+    }
+
+    private void reportUndecodable(ClientRequest request) {
+        events.undecodable(request.connection().remoteAddress(), request.op());
     }
 
     /**

@@ -25,6 +25,7 @@ import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.stats.Distribution;
 import zabra.protocol.Id;
+import zabra.protocol.OpCode;
 import zabra.protocol.Printable;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
@@ -66,6 +67,8 @@ public final class ServerEvents implements PeerEvents {
     private final RareLine missingLogins;
     private final RareLine largeRequests;
     private final RareLine longFrames;
+    private final RareLine unknownOperations;
+    private final RareLine undecodableRequests;
     private final LimitLog limits;
     private final WaitLog waits;
     private final RareLine stalledDisk;
@@ -109,6 +112,8 @@ public final class ServerEvents implements PeerEvents {
         missingLogins = new RareLine(clock::monotonicMillis);
         largeRequests = new RareLine(clock::monotonicMillis);
         longFrames = new RareLine(clock::monotonicMillis);
+        unknownOperations = new RareLine(clock::monotonicMillis);
+        undecodableRequests = new RareLine(clock::monotonicMillis);
         limits = new LimitLog(clock);
         waits = new WaitLog(clock);
         stalledDisk = new RareLine(clock::monotonicMillis);
@@ -416,6 +421,28 @@ public final class ServerEvents implements PeerEvents {
                         "Refusing a request of {} bytes: the large requests in progress already use"
                                 + " largeRequestMaxBytes{}",
                         bytes,
+                        more));
+    }
+
+    @Override
+    public void unknownOperation(String remoteAddress, int code) {
+        unknownOperations.write(more ->
+                LOG.warn(
+                        "Closing the connection of {}: this server does not support the operation"
+                                + " with the code {}{}",
+                        remoteAddress,
+                        code,
+                        more));
+    }
+
+    @Override
+    public void undecodable(String remoteAddress, OpCode op) {
+        undecodableRequests.write(more ->
+                LOG.warn(
+                        "Refusing a request of {}: its operation {} cannot be decoded{}{}",
+                        remoteAddress,
+                        op,
+                        op == OpCode.MULTI ? ", or is too large for one transaction" : "",
                         more));
     }
 
