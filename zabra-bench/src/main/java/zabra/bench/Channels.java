@@ -5,6 +5,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import zabra.protocol.CertificateHosts;
 
 /** Makes the plain or TLS 1.3 channels of one thread. */
 public final class Channels {
@@ -46,8 +47,10 @@ public final class Channels {
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] {"TLSv1.3"});
-        parameters.setEndpointIdentificationAlgorithm(verifiesHostName ? "HTTPS" : null);
+        boolean ownCheck = verifiesHostName && CertificateHosts.needsOwnCheck(host);
+        parameters.setEndpointIdentificationAlgorithm(
+                verifiesHostName && !ownCheck ? "HTTPS" : null);
         engine.setSSLParameters(parameters);
-        return new TlsChannel(engine, new PlainChannel(key), room);
+        return new TlsChannel(engine, new PlainChannel(key), room, ownCheck);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.channels.ClosedChannelException;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.Status;
+import zabra.protocol.CertificateHosts;
 
 /**
  * TLS 1.3 over another channel. The first write begins the handshake, reads go on with it, and what
@@ -18,6 +19,7 @@ final class TlsChannel implements StreamChannel {
     private final SSLEngine engine;
     private final StreamChannel carrier;
     private final Room room;
+    private final boolean checksName;
     private boolean secured;
 
     /** The start of a record whose end has not arrived; ready to be read from. */
@@ -38,8 +40,10 @@ final class TlsChannel implements StreamChannel {
 
     /**
      * @param engine that has done nothing yet
+     * @param checksName whether this channel checks the server's name in place of the engine
      */
-    TlsChannel(SSLEngine engine, StreamChannel carrier, Room room) {
+    TlsChannel(SSLEngine engine, StreamChannel carrier, Room room, boolean checksName) {
+        this.checksName = checksName;
         this.engine = engine;
         this.carrier = carrier;
         this.room = room;
@@ -93,6 +97,9 @@ final class TlsChannel implements StreamChannel {
                 }
                 case NOT_HANDSHAKING, FINISHED -> {
                     if (!secured) {
+                        if (checksName) {
+                            CertificateHosts.verify(engine.getSession());
+                        }
                         secured = true;
                         encrypt(early);
                         early = NOTHING;

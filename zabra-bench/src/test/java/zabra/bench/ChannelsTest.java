@@ -94,7 +94,9 @@ class ChannelsTest {
         SelectionKey served = register(port.accept());
         StreamChannel plain = new PlainChannel(served);
         served.attach(
-                new End(tls ? new TlsChannel(identity.engine(false), plain, room) : plain, true));
+                new End(
+                        tls ? new TlsChannel(identity.engine(false), plain, room, false) : plain,
+                        true));
         SelectionKey key = register(socket);
         End end = new End(channels.on(key, host, client), false);
         key.attach(end);

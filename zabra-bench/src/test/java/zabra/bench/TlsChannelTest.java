@@ -92,7 +92,7 @@ class TlsChannelTest {
         End(Random random, Wire wire, SSLEngine engine) {
             this.random = random;
             this.wire = wire;
-            this.channel = new TlsChannel(engine, wire, room);
+            this.channel = new TlsChannel(engine, wire, room, false);
             byte[] bytes = new byte[LENGTH];
             random.nextBytes(bytes);
             this.text = ByteBuffer.wrap(bytes);

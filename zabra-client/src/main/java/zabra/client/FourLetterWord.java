@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import zabra.client.socket.TlsHandshake;
 
 /** The questions of operators, such as {@code ruok} and {@code mntr}. */
 public final class FourLetterWord {
@@ -35,6 +36,7 @@ public final class FourLetterWord {
                         e);
             }
             socket.setSoTimeout(timeoutMillis);
+            TlsHandshake.run(socket, resolved);
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (SocketTimeoutException e) {

@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import zabra.client.session.Driver;
 import zabra.protocol.JuteWriter;
@@ -49,7 +48,7 @@ final class SocketConnection implements Driver.Channel {
             }
             opened.setTcpNoDelay(true);
             opened.connect(server);
-            read(opened);
+            read(opened, server);
         } catch (Exception e) {
             tell(() -> receiver.onConnectFailed(reason(e)));
         }
@@ -60,11 +59,9 @@ final class SocketConnection implements Driver.Channel {
         return !closed;
     }
 
-    private void read(Socket opened) {
+    private void read(Socket opened, InetSocketAddress server) {
         try {
-            if (opened instanceof SSLSocket tls) {
-                tls.startHandshake();
-            }
+            TlsHandshake.run(opened, server);
             synchronized (this) {
                 out = opened.getOutputStream();
             }

@@ -14,6 +14,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import zabra.network.tls.TlsContext;
+import zabra.protocol.CertificateHosts;
+import zabra.protocol.quorum.PeerAddress;
 
 /** Sends GET requests to other servers and to Kubernetes. Blocks for seconds; thread-safe. */
 public final class HttpClient {
@@ -48,9 +50,11 @@ public final class HttpClient {
     /** The page; empty where nobody answers. */
     public Optional<HttpAnswer> get(String host, int port, String path) {
         SSLContext context = tls == null ? null : tls.get().context();
+        String authority = new PeerAddress(host, port).toString();
         for (String scheme : schemes) {
             try {
-                URI page = new URI(scheme, null, host, port, path, null, null);
+                // The constructor with a host refuses an underscore.
+                URI page = new URI(scheme, authority, path, null, null);
                 return Optional.of(get(page, context, Map.of(), PEERS));
             } catch (IOException | URISyntaxException e) {
                 // Try the next scheme.
@@ -66,6 +70,7 @@ public final class HttpClient {
                 (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(tls.getSocketFactory());
+            acceptUnderscore(secure);
         }
         connection.setConnectTimeout(limits.connectMillis());
         connection.setReadTimeout(limits.readMillis());
@@ -76,6 +81,13 @@ public final class HttpClient {
             return read(connection, limits);
         } finally {
             connection.disconnect();
+        }
+    }
+
+    /** Checks the server's name by {@link CertificateHosts} if the JDK cannot check that name. */
+    public static void acceptUnderscore(HttpsURLConnection connection) {
+        if (CertificateHosts.needsOwnCheck(connection.getURL().getHost())) {
+            connection.setHostnameVerifier(CertificateHosts::matches);
         }
     }
 

@@ -13,6 +13,7 @@ import javax.net.ssl.SSLException;
 import javax.security.auth.x500.X500Principal;
 import zabra.network.tls.PeerTrust.RefusedCertificateException;
 import zabra.network.tls.PeerTrust.WrongNameException;
+import zabra.protocol.CertificateHosts;
 
 /**
  * Why a connection was refused before it was one, and what an operator can do about it. The client
@@ -128,6 +129,15 @@ record Refusal(Kind kind, String text) {
                             + caller
                             + " connects to");
         }
+        if (has(lower, "illegal server name")) {
+            return new Refusal(
+                    Kind.OTHER,
+                    "it sent a server name (SNI) that Java refuses, such as one with an underscore;"
+                            + " let it send no name, or start this server with"
+                            + " -Djdk.tls.server.disableExtensions=server_name ("
+                            + message
+                            + ")");
+        }
         return new Refusal(Kind.OTHER, "TLS failed: " + message);
     }
 
@@ -173,7 +183,7 @@ record Refusal(Kind kind, String text) {
                     Kind.WRONG_NAME,
                     its
                             + " is for "
-                            + printable(CertificateNames.of(certificate).toString())
+                            + printable(CertificateHosts.of(certificate).toString())
                             + ", not for "
                             + name.getMessage()
                             + "; issue one with this name, or set "

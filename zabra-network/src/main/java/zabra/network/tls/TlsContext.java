@@ -43,6 +43,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.protocol.CertificateHosts;
 
 /**
  * Keys, certificates and rules as they were when their files were read. New connections are made
@@ -419,7 +420,7 @@ public final class TlsContext {
                 .map(host ->
                         ownCertificate()
                                 + " is for "
-                                + CertificateNames.of(own)
+                                + CertificateHosts.of(own)
                                 + ", not for "
                                 + host
                                 + ", the name that others use to connect to this server")
@@ -502,7 +503,7 @@ public final class TlsContext {
                         own.getExtensionValue(AUTHORITY_KEY_ID),
                         old.getExtensionValue(AUTHORITY_KEY_ID))
                 && incoming.certificates.size() >= earlier.incoming.certificates.size()
-                && CertificateNames.of(own).containsAll(CertificateNames.of(old));
+                && CertificateHosts.of(own).containsAll(CertificateHosts.of(old));
     }
 
     private String ownCertificate() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.pkitesting.CertificateBuilder;
 import java.security.cert.X509Certificate;
 import org.junit.jupiter.api.Test;
+import zabra.protocol.CertificateHosts;
 
 /** As ZooKeeper 3.9.5 was seen to judge the same certificates. */
 class CertificateNamesTest {
@@ -30,7 +31,7 @@ class CertificateNamesTest {
     @Test
     void theCommonNameCountsOnlyWhereThereIsNoOther() throws Exception {
         X509Certificate old = named("zk1.example.com");
-        assertThat(CertificateNames.of(old)).containsExactly("zk1.example.com");
+        assertThat(CertificateHosts.of(old)).containsExactly("zk1.example.com");
         assertThat(CertificateNames.has(old, "10.0.0.1")).isFalse();
 
         X509Certificate host = signed(subject("zk1.example.com").addSanDnsName("zk1.example.org"));

@@ -3,6 +3,7 @@ package zabra.server.console;
 import java.util.List;
 import java.util.regex.Pattern;
 import zabra.network.http.HttpCall;
+import zabra.protocol.CertificateHosts;
 
 /** Keeps foreign web pages from using the console through an operator's browser. */
 final class BrowserGuard {
@@ -12,7 +13,7 @@ final class BrowserGuard {
     private final List<String> hosts;
 
     BrowserGuard(List<String> hosts) {
-        this.hosts = hosts;
+        this.hosts = hosts.stream().map(CertificateHosts::withoutLastDot).toList();
     }
 
     /**
@@ -21,7 +22,8 @@ final class BrowserGuard {
     void checkHost(HttpCall call) throws ApiException {
         String host = call.header("Host").orElse("").replaceFirst(":\\d+$", "");
         if (!NEVER_FOREIGN.matcher(host).matches()
-                && hosts.stream().noneMatch(host::equalsIgnoreCase)) {
+                && hosts.stream()
+                        .noneMatch(CertificateHosts.withoutLastDot(host)::equalsIgnoreCase)) {
             throw new ApiException(
                     403,
                     "HOST",

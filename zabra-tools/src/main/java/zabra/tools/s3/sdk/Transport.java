@@ -12,6 +12,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import zabra.network.http.HttpClient;
 import zabra.network.tls.StoreOptions;
 import zabra.network.tls.TlsContext;
 
@@ -62,6 +63,7 @@ record Transport(
                             : (HttpURLConnection) url.openConnection();
             if (connection instanceof HttpsURLConnection secure) {
                 tls.ifPresent(secure::setSSLSocketFactory);
+                HttpClient.acceptUnderscore(secure);
             }
             connection.setConnectTimeout(CONNECT_MILLIS);
             connection.setReadTimeout((int) silence.toMillis());
