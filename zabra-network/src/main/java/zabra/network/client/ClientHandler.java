@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.unix.Errors;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.EventLoops.LoopContext;
+import zabra.network.tls.ServerTls;
 import zabra.network.tls.ShownCertificate;
 import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
@@ -161,6 +163,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                 noteMonitor(listener.words().name(word));
                 bytes.skipBytes(bytes.readableBytes());
                 ctx.channel().config().setAutoRead(false);
+                ServerTls.ignoreInput(ctx.channel());
                 listener.answerWord(
                         word,
                         argument,
@@ -175,10 +178,13 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The client will send no more: the end, unless it only waits for the answer to a word. */
+    /** A client that ends its input, by TCP or by TLS, may still wait for its answers. */
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof ChannelInputShutdownEvent && !answering) {
+        boolean ended =
+                event instanceof ChannelInputShutdownEvent
+                        || (event instanceof SslCloseCompletionEvent tls && tls.isSuccess());
+        if (ended && !answering) {
             endInput(ctx);
         }
     }
@@ -186,7 +192,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     /** What the client's last bytes asked for is answered first. */
     private void endInput(ChannelHandlerContext ctx) {
         if (connection.onInputEnded()) {
-            ctx.close();
+            connection.closeAfterReplies();
         } else {
             ctx.executor().schedule(() -> endInput(ctx), 0, TimeUnit.MILLISECONDS);
         }

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.threads.Workers;
+import zabra.network.tls.ServerTls;
 import zabra.network.tls.ShownCertificate;
 import zabra.tree.acl.ClientCertificate;
 
@@ -92,8 +94,23 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
             if (message instanceof HttpContent content && body != null && !bodyEnded) {
                 take(ctx, content);
             }
+            if (hasWholeRequest()) {
+                ServerTls.ignoreInput(ctx.channel());
+            }
         } finally {
             ReferenceCountUtil.release(message);
+        }
+    }
+
+    private boolean hasWholeRequest() {
+        return answering && (body == null || bodyEnded);
+    }
+
+    /** A client that ends its input after a whole request still gets the answer. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent && !hasWholeRequest()) {
+            ctx.close();
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
+import zabra.network.address.ResolvedName;
 import zabra.network.threads.Workers;
 import zabra.network.tls.TlsPort;
 
@@ -56,6 +57,7 @@ public final class HttpServer implements AutoCloseable {
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .option(ChannelOption.SO_BACKLOG, 128)
                         .childOption(ChannelOption.TCP_NODELAY, true)
+                        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                         .childHandler(accept);
         ChannelFuture binding = bootstrap.bind(port.address()).awaitUninterruptibly();
         if (!binding.isSuccess()) {
@@ -66,6 +68,7 @@ public final class HttpServer implements AutoCloseable {
                             + port.port()
                             + " cannot be bound: "
                             + binding.cause().getMessage()
+                            + ResolvedName.note(port.address())
                             + "; choose another port, or stop the process that uses this one",
                     binding.cause());
         }

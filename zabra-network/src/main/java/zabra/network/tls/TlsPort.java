@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -40,12 +41,6 @@ public final class TlsPort {
 
     /** The first byte of every TLS handshake. No request and no four-letter word begins so. */
     private static final byte HANDSHAKE = 22;
-
-    /**
-     * The first byte of a TLS alert. A client sends one first if it gives up before its handshake,
-     * as {@code zabra check} does.
-     */
-    private static final byte ALERT = 21;
 
     private final Supplier<TlsContext> context;
     private final Handshakes handshakes;
@@ -99,7 +94,14 @@ public final class TlsPort {
 
         private boolean done;
         private boolean readWanted;
-        private volatile boolean working;
+
+        /** The steps of the handshake that TLS has not yet continued from. */
+        private int steps;
+
+        /** Whether the server has answered the ClientHello. */
+        private boolean answered;
+
+        private boolean inputEnded;
 
         Door(Arrivals arrivals) {
             this.arrivals = arrivals;
@@ -134,10 +136,10 @@ public final class TlsPort {
                 ctx.fireChannelRead(bytes);
             } else if (hello != null || bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
                 keep(bytes);
-            } else if (bytes.getByte(bytes.readerIndex()) == ALERT) {
+            } else if (bytes.getByte(bytes.readerIndex()) == ServerTls.ALERT) {
+                // The client gives up before its handshake, as zabra check does.
                 bytes.release();
-                leave();
-                ctx.close();
+                hangUp();
             } else if (plainToo.test(client().getAddress())) {
                 leave();
                 arrivals.serve(ctx.channel(), false, Optional.empty());
@@ -185,28 +187,29 @@ public final class TlsPort {
             accepting = context.get();
             InetSocketAddress client = client();
             SslHandler tls =
-                    new SslHandler(
+                    new ServerTls(
                             accepting.serverEngine(
                                     client.getAddress().getHostAddress(), client.getPort()),
-                            false,
                             this::work);
-            tls.setHandshakeTimeoutMillis(0);
             ctx.pipeline().addLast(tls, new Outcome(this));
             // From now on TLS asks for what it needs.
             ctx.channel().config().setAutoRead(false);
         }
 
-        /**
-         * Not while the arithmetic is done: who has said all it has to say may be gone by then, and
-         * its end must not be noticed before its words.
-         */
+        /** Does not read during a step, because TLS would keep all bytes until the step ends. */
         @Override
         public void read(ChannelHandlerContext context) {
-            if (working) {
+            if (steps > 0) {
                 readWanted = true;
             } else {
                 ctx.read();
             }
+        }
+
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            answered |= message instanceof ByteBuf bytes && bytes.isReadable();
+            ctx.write(message, promise);
         }
 
         /** Any thread. */
@@ -218,21 +221,28 @@ public final class TlsPort {
             }
         }
 
-        private void readOn() {
-            if (readWanted && !working) {
+        /** Runs after TLS has continued from the step, and has decoded the bytes that waited. */
+        private void stepEnded() {
+            if (--steps > 0) {
+                return;
+            }
+            if (inputEnded && done) {
+                ctx.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+            } else if (inputEnded) {
+                hangUp();
+            } else if (readWanted) {
                 readWanted = false;
                 ctx.read();
             }
         }
 
         private void work(Runnable step) {
-            working = true;
+            steps++;
             place.compute(() -> {
                 try {
                     step.run();
                 } finally {
-                    working = false;
-                    onLoop(this::readOn);
+                    onLoop(this::stepEnded);
                 }
             });
         }
@@ -295,12 +305,23 @@ public final class TlsPort {
             }
         }
 
-        /** A client that hangs up now never was one: somebody looks whether the port is open. */
+        private void hangUp() {
+            leave();
+            ctx.close();
+        }
+
+        /**
+         * Closes a connection whose input ends, unless the running step may finish its handshake. A
+         * probe sends its last handshake message, its request and its end together. No client can
+         * finish before the server's first answer, so a client that leaves earlier costs no work.
+         */
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof ChannelInputShutdownEvent) {
-                leave();
-                ctx.close();
+                inputEnded = true;
+                if (!answered || steps == 0) {
+                    hangUp();
+                }
             }
         }
 
@@ -316,8 +337,7 @@ public final class TlsPort {
                     "The connection of {} failed before it was served",
                     ctx.channel().remoteAddress(),
                     cause);
-            leave();
-            ctx.close();
+            hangUp();
         }
     }
 

@@ -34,7 +34,7 @@ final class Engines {
         runTasks(to);
     }
 
-    private static void runTasks(SSLEngine engine) {
+    static void runTasks(SSLEngine engine) {
         for (Runnable task = engine.getDelegatedTask();
                 task != null;
                 task = engine.getDelegatedTask()) {

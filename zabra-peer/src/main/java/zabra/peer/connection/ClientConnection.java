@@ -55,6 +55,9 @@ public final class ClientConnection implements ClientHandle.Connection {
     /** The server stops, so the connection ends when all its requests are answered. */
     private boolean finishing;
 
+    /** The client sends no more, so the connection ends when no request is in flight. */
+    private boolean inputEnded;
+
     public ClientConnection(Lane scheduler, Transport transport) {
         ConnectionContext context = scheduler.context;
         this.scheduler = scheduler;
@@ -294,6 +297,21 @@ public final class ClientConnection implements ClientHandle.Connection {
         return !turn.wasInterrupted();
     }
 
+    /**
+     * Closes the connection when the requests in flight are answered. Call it after {@link
+     * #onInputEnded}. A request that waits for a limit is dropped, because its client may be dead.
+     */
+    public void closeAfterReplies() {
+        if (state == ConnectionState.OPENING && !handshake.asksForNewSession()) {
+            // The client has given up on this server, so the replica must not move its session.
+            close(CloseReason.ABORTED);
+            return;
+        }
+        inputEnded = true;
+        place.flushSoon();
+        scheduler.flush();
+    }
+
     /** The socket is closed. */
     public void onClosed() {
         load.ended(EndedSessions.Reason.EXPIRED, "its connection ended");
@@ -432,12 +450,14 @@ public final class ClientConnection implements ClientHandle.Connection {
                 moveTo(ConnectionState.CLOSED);
                 transport.closeAfterFlush();
             }
-        } else if (finishing
-                && state != ConnectionState.OPENING
-                && flow.inFlight() == 0
-                && input.isEmpty()) {
+        } else if (wantsToEnd() && state != ConnectionState.OPENING && flow.inFlight() == 0) {
             close(CloseReason.LAST_REPLY);
         }
+    }
+
+    private boolean wantsToEnd() {
+        return (finishing && input.isEmpty())
+                || (inputEnded && !waitReasons().contains(WaitReason.TURN));
     }
 
     private void endInput(ConnectionState next) {

@@ -8,6 +8,7 @@ import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.OpCode;
 
 /**
  * Takes a connection from its ConnectRequest to an open session. If the server requires a login, or
@@ -31,6 +32,8 @@ final class SessionHandshake {
     /** The monotonic time at which that request came. */
     private long returnedMillis;
 
+    private boolean newSession;
+
     SessionHandshake(ClientConnection connection, ConnectionContext context, Transport transport) {
         this.connection = connection;
         this.context = context;
@@ -41,15 +44,21 @@ final class SessionHandshake {
         return returning != null;
     }
 
+    boolean asksForNewSession() {
+        return newSession;
+    }
+
     /** The first frame has come. */
     void connect(JuteReader in) {
         ConnectRequest request;
         try {
             request = ConnectRequest.read(in);
         } catch (MarshallingException e) {
+            context.events.undecodable(transport.remoteAddress(), OpCode.CREATE_SESSION);
             connection.close(CloseReason.ABORTED);
             return;
         }
+        newSession = request.sessionId() == 0;
         if (!context.admit(request)) {
             connection.close(CloseReason.ABORTED);
             return;

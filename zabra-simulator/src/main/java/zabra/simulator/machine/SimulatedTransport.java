@@ -126,8 +126,11 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     }
 
     private void endInput() {
-        if (closed || connection.onInputEnded()) {
-            gone();
+        if (closed) {
+            return;
+        }
+        if (connection.onInputEnded()) {
+            connection.closeAfterReplies();
         } else {
             thread.after(0, this::endInput);
         }
