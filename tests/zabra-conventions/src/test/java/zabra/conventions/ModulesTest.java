@@ -19,7 +19,9 @@ final class ModulesTest {
     /** What a module may use beside itself and {@code java.}, as package prefixes. */
     private static final Map<String, List<String>> ALLOWED =
             Map.ofEntries(
-                    Map.entry("protocol", List.of()),
+                    Map.entry(
+                            "protocol",
+                            List.of("javax.naming", "javax.net.ssl", "javax.security.auth.x500")),
                     Map.entry("console", List.of()),
                     Map.entry("json", List.of("zabra.protocol", "tools.jackson.core")),
                     Map.entry("consensus", List.of("zabra.protocol")),
