@@ -135,7 +135,7 @@ final class EndedInputTest {
             SSLEngine engine = context.createSSLEngine();
             engine.setUseClientMode(true);
             engine.setEnabledProtocols(new String[] {protocol});
-            ByteBuffer out = handshake(engine, socket);
+            ByteBuffer out = ByteBuffer.allocate(BUFFER_BYTES).put(handshake(engine, socket));
             engine.wrap(ByteBuffer.wrap(request), out);
             if (end != End.FIN) {
                 engine.closeOutbound();
@@ -172,7 +172,7 @@ final class EndedInputTest {
                     engine.unwrap(record.flip(), ByteBuffer.allocate(BUFFER_BYTES));
                 }
                 case FINISHED, NOT_HANDSHAKING -> {
-                    return out;
+                    return out.flip();
                 }
             }
         }

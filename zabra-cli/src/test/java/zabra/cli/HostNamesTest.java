@@ -152,7 +152,7 @@ final class HostNamesTest {
     }
 
     private static boolean runs(String command, String host, int port, Path files) {
-        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.addAll(List.of(host + ":" + port, "--tls", files.toString()));
         return Run.of(words.toArray(String[]::new)).code() == 0;
     }
