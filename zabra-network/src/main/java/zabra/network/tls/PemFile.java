@@ -7,8 +7,11 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The certificates and keys in the {@link PemBlock blocks} of a text file. */
 public final class PemFile {
@@ -72,10 +75,25 @@ public final class PemFile {
 
     /** The certificates that the file does not exclude from any of these uses. */
     public List<X509Certificate> certificatesFor(CertificateUse... uses) {
-        return entries.stream()
+        return firstEntries()
                 .filter(entry -> entry.uses.containsAll(List.of(uses)))
                 .map(Entry::certificate)
                 .toList();
+    }
+
+    /** The certificates that the file excludes from this use. */
+    List<X509Certificate> rejectedFor(CertificateUse use) {
+        return firstEntries()
+                .filter(entry -> !entry.uses.contains(use))
+                .map(Entry::certificate)
+                .toList();
+    }
+
+    /** Takes only the first block of a repeated certificate, as OpenSSL does. */
+    private Stream<Entry> firstEntries() {
+        Map<X509Certificate, Entry> first = new LinkedHashMap<>();
+        entries.forEach(entry -> first.putIfAbsent(entry.certificate, entry));
+        return first.values().stream();
     }
 
     public List<PrivateKey> keys() {

@@ -186,6 +186,15 @@ final class StoreContent {
         return all;
     }
 
+    /** The certificates that a PEM file excludes from this use. */
+    List<X509Certificate> rejected(CertificateUse use) throws TlsException {
+        try {
+            return hasUses() ? PemFile.read(bytes, null).rejectedFor(use) : List.of();
+        } catch (IOException | GeneralSecurityException e) {
+            throw broken(e);
+        }
+    }
+
     private List<X509Certificate> certificates(CertificateUse use) throws TlsException {
         List<X509Certificate> all = new ArrayList<>();
         try {

@@ -237,7 +237,10 @@ public final class TlsContext {
                     new CertPathTrustManagerParameters(
                             revocable(List.of(plain.getAcceptedIssuers()), revocation)));
         }
-        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        X509ExtendedTrustManager jdk = (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        List<X509Certificate> rejected =
+                trusted.isEmpty() ? List.of() : trusted.get().rejected(use);
+        return rejected.isEmpty() ? jdk : new RejectingTrust(jdk, rejected);
     }
 
     private static KeyStore emptyStore(String type) throws GeneralSecurityException {

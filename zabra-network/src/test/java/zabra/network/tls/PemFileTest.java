@@ -254,6 +254,42 @@ final class PemFileTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "root middle!, false",
+        "middle! root, false",
+        "root leaf!, true",
+        "root! root, false",
+        "root root!, true",
+        "root other!, true"
+    })
+    @Tag("slow")
+    void aRejectedCertificateRefusesItsChain(String blocks, boolean accepted) throws Exception {
+        X509Bundle root = stores.authority();
+        X509Bundle middle =
+                stores.certificate("CN=middle").setIsCertificateAuthority(true).buildIssuedBy(root);
+        X509Bundle leaf = stores.certificate("CN=leaf").buildIssuedBy(middle);
+        Map<String, X509Bundle> all =
+                Map.of("root", root, "middle", middle, "leaf", leaf, "other", authority("other"));
+        StringBuilder text = new StringBuilder();
+        for (String block : blocks.split(" ", -1)) {
+            stores.write("one", pem(all.get(block.replace("!", ""))));
+            if (block.endsWith("!")) {
+                assertThat(openssl("x509 -in one -out one -addreject clientAuth".split(" ", -1)))
+                        .isTrue();
+            }
+            text.append(Files.readString(home.resolve("one")));
+        }
+        Path trust = stores.write("trust.pem", text.toString());
+        stores.write("leaf", pem(leaf));
+        stores.write("middle", pem(middle));
+        String verify = "verify -purpose sslclient -CAfile trust.pem -untrusted middle leaf";
+        assertThat(openssl(verify.split(" ", -1))).isEqualTo(accepted);
+        TlsOptions options = TestStores.mutual(stores.write(leaf), trust, NameRules.UNCHECKED);
+        assertThat(TlsContext.read(options).trustFault().orElse(""))
+                .matches(accepted ? "" : ".*will reject this certificate when.*");
+    }
+
     @Test
     void aKeyStoreIgnoresTheOldPairThatIsAComment() throws Exception {
         X509Bundle old = authority("old");
