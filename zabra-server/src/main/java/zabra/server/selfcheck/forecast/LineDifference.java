@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.admin.findings.FindingKind;
@@ -54,11 +55,11 @@ record LineDifference(boolean dangerous, String text, String advice) {
             return Optional.empty();
         }
         if (tunneled.contains(other.sid)) {
-            return ofVoters(own, other, List.of());
+            return renumbered(own, other, _ -> true).or(() -> ofVoters(own, other, List.of()));
         }
         List<Long> moved =
                 moved(own, other, names).stream().filter(sid -> !tunneled.contains(sid)).toList();
-        return renumbered(own, other, tunneled).or(() -> ofVoters(own, other, moved));
+        return renumbered(own, other, tunneled::contains).or(() -> ofVoters(own, other, moved));
     }
 
     /**
@@ -93,7 +94,11 @@ record LineDifference(boolean dangerous, String text, String advice) {
         return address.host().equalsIgnoreCase("localhost") ? "127.0.0.1" : address.host();
     }
 
-    private static Optional<LineDifference> renumbered(View own, View other, Set<Long> tunneled) {
+    /**
+     * @param tunneled the servers whose loopback addresses are not compared
+     */
+    private static Optional<LineDifference> renumbered(
+            View own, View other, LongPredicate tunneled) {
         for (Member here : own.lines.members().values()) {
             for (Member there : other.lines.members().values()) {
                 PeerAddress address = address(here);
@@ -102,7 +107,7 @@ record LineDifference(boolean dangerous, String text, String advice) {
                 if (here.sid() != there.sid()
                         && address.toString().equalsIgnoreCase(address(there).toString())
                         && !address.isWildcard()
-                        && !(address.isLoopback() && tunneled.contains(here.sid()))
+                        && !(address.isLoopback() && tunneled.test(here.sid()))
                         && !(ownLines && address.isLoopback())
                         && !(hasLine(own, there) && hasLine(other, here))) {
                     String text =

@@ -110,6 +110,17 @@ final class ContradictionsTest {
     }
 
     @Test
+    void aStrayLineOfAnEnsembleWithOtherPortsIsNoTunnel() {
+        String first = "1=a 2=b 3=c";
+        String second = "server.1=a:2889:3889 server.2=b:2889:3889 3=a";
+        assertThat(found(1, first, false, List.of(vote(2, second))))
+                .singleElement()
+                .extracting(Finding::sentences)
+                .asString()
+                .contains("a:3888 is server 3 there, and server 1 here");
+    }
+
+    @Test
     void aVersionThatOneServerWillLearnIsNoContradiction() {
         String five = "1=a 2=b 3=c 4=d 5=e version=";
         String own = "1=a 2=b 3=c version=5";
