@@ -115,6 +115,25 @@ final class LocalTargetTest {
         assertThat(shared).doesNotExist();
     }
 
+    @Test
+    @Tag("slow")
+    void aSocketKeepsItsPlaceAfterTouch() throws Exception {
+        try (TestServer _ = TestServer.start(data, WORDS)) {
+            Path second = places(data).getLast();
+            // Java would open the file to set its time, and a socket cannot be opened.
+            Process touch = new ProcessBuilder("touch", "-t", "200101010000", "" + shared).start();
+            assertThat(touch.waitFor()).isZero();
+            Optional<SocketFile> touched = SocketFile.at(shared);
+            while (!Files.exists(second)
+                    && (SocketFile.at(shared).equals(touched) || !Files.exists(shared))) {
+                LockSupport.parkNanos(10_000_000);
+            }
+            assertThat(second).doesNotExist();
+            assertThat(find().ask("conf")).contains("dataDir=" + data);
+        }
+        assertThat(shared).doesNotExist();
+    }
+
     /** Answers as a release that does not know the question for its directory. */
     private static void answerWithoutDirectory(ServerSocketChannel listening) {
         while (listening.isOpen()) {

@@ -90,6 +90,8 @@ public final class LocalAccess implements AutoCloseable {
         socket = Optional.empty();
         List<String> problems = new ArrayList<>();
         for (Path file : places) {
+            // A file whose time has changed counts as another file, so close() has left it.
+            removeIfDead(file);
             try {
                 socket = Optional.of(LocalSocket.open(listener, file, service));
                 LOG.info("The system user of this server is the super user at {}", file);
@@ -114,15 +116,17 @@ public final class LocalAccess implements AutoCloseable {
 
     /** Deletes the sockets that a killed server with this {@code dataDir} has left. */
     public static void removeDeadSockets(Path dataDir) throws IOException {
-        for (Path place : places(TEMPORARY, dataDir)) {
-            Optional<SocketFile> dead = SocketFile.at(place).filter(SocketFile::isDead);
-            try {
-                if (dead.isPresent()) {
-                    dead.get().delete();
-                }
-            } catch (IOException e) {
-                // The socket belongs to another user. Opening this place fails, and says so.
+        places(TEMPORARY, dataDir).forEach(LocalAccess::removeIfDead);
+    }
+
+    private static void removeIfDead(Path place) {
+        Optional<SocketFile> dead = SocketFile.at(place).filter(SocketFile::isDead);
+        try {
+            if (dead.isPresent()) {
+                dead.get().delete();
             }
+        } catch (IOException e) {
+            // The socket belongs to another user. Opening this place fails, and says so.
         }
     }
 
