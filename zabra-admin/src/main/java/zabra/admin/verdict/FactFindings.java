@@ -207,7 +207,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     /** Servers that have found the same share a line. */
     private List<Finding> own() {
         Map<Finding, List<MemberStatus>> finders = new LinkedHashMap<>();
-        // Each server describes a contradiction from its own side. The advice is the same.
+        // Merges contradictions with the same advice, because each server words its own text.
         Map<String, Finding> contradictions = new LinkedHashMap<>();
         for (MemberStatus server : servers) {
             own(server).stream()

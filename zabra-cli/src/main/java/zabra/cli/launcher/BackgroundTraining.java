@@ -71,7 +71,7 @@ final class BackgroundTraining {
         this.room = room;
     }
 
-    /** Null if nobody has named a cache, or if the JVM has taken its cache, which it then keeps. */
+    /** Null if nobody has named a cache, or if the JVM uses its cache. Locks a cache in use. */
     static BackgroundTraining ifNeeded() {
         boolean named =
                 System.getProperty("zabra.aot") != null || System.getProperty(DECLINED) != null;
@@ -113,7 +113,7 @@ final class BackgroundTraining {
         try {
             train().ifPresent(BackgroundTraining::sayWhy);
             if (request != null) {
-                // The next start needs the cache, in whichever of the two places it is.
+                // Locks the cache in both possible places, because the next start needs that file.
                 request.cache().keep();
                 request.cache().in(request.privateDirectory()).keep();
             }

@@ -23,7 +23,7 @@ final class LockedLogFile extends RollingFileAppender<ILoggingEvent> {
         try {
             super.openFile(name);
         } catch (IOException e) {
-            // The other server may have another user.
+            // Tests the lock by reading, because the file may belong to another user's server.
             if (Files.isRegularFile(path)) {
                 try (FileChannel channel = FileChannel.open(path)) {
                     taken = UseLock.isRefused(channel, true);

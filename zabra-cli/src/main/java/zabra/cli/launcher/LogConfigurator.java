@@ -35,7 +35,7 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
 
     static final String DEFAULT_FILE = "zabra.log";
 
-    /** The property that is true in a server. A command never takes a server's file away. */
+    /** This property is true in a server. Only a server locks its log file. */
     static final String OF_SERVER = "zabra.log.ofServer";
 
     private static final String FILE_SIZE_MAX = "50MB";

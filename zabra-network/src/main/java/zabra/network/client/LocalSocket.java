@@ -42,7 +42,7 @@ public final class LocalSocket implements AutoCloseable {
     /**
      * What the server offers at its socket.
      *
-     * @param directory tells the data directory from all others
+     * @param directory identifies the data directory
      * @param onClient runs on a lane for each connection that wants a session
      * @param calls answers each call that has no session. It may block
      */
@@ -81,7 +81,8 @@ public final class LocalSocket implements AutoCloseable {
                         new ConnectionOptions(
                                 0, CONNECTIONS_MAX, 0, 0, ConnectionThrottle.Options.OFF),
                         Integer.MAX_VALUE);
-        // Netty deletes the name that it has bound, also if another server has that name by then.
+        // Binds a temporary name, because Netty deletes the bound name when the channel closes.
+        // The final name may belong to another server by then.
         Path fresh = file.resolveSibling(".z%08x".formatted(ThreadLocalRandom.current().nextInt()));
         Channel listening =
                 listener.bindLocal(

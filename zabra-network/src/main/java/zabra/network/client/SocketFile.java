@@ -16,7 +16,7 @@ import java.util.Optional;
  * One file of a Unix domain socket. A later socket with the same name is another file.
  *
  * @param key the device and the inode
- * @param made tells two files apart to which the system has given the same inode
+ * @param made the time of the last change, because a later file can get the same inode
  */
 public record SocketFile(Path path, Object key, FileTime made) {
 

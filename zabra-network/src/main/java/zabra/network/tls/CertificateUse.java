@@ -7,7 +7,7 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** Whose certificates an authority may vouch for. */
+/** Says whether an authority may sign the certificates of servers or of clients. */
 public enum CertificateUse {
     SERVERS("2b06010505070301"),
     CLIENTS("2b06010505070302");

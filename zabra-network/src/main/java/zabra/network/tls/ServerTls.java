@@ -53,7 +53,7 @@ public final class ServerTls extends SslHandler {
         }
     }
 
-    /** Another server waits for the answer to its alert, so its channel allows no half closure. */
+    /** False between servers, because a server waits for the answer to its alert. */
     private boolean endsInput(Channel channel, ByteBuf in) {
         return in.isReadable()
                 && in.getByte(in.readerIndex()) == ALERT

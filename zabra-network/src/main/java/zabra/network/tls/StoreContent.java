@@ -177,7 +177,7 @@ final class StoreContent {
         return blocks(_ -> {}).stream().anyMatch(PemFile::hasUses);
     }
 
-    /** The certificates to believe for this use. It is empty only if another use has some. */
+    /** The trusted certificates for this use. Fails if neither use has a certificate. */
     List<X509Certificate> trusted(CertificateUse use) throws TlsException {
         List<X509Certificate> all = certificates(use);
         if (all.isEmpty() && certificates(use.other()).isEmpty()) {

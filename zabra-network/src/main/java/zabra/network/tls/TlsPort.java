@@ -95,7 +95,7 @@ public final class TlsPort {
         private boolean done;
         private boolean readWanted;
 
-        /** The steps of the handshake that TLS has not yet continued from. */
+        /** How many steps of the handshake are running, or have a result that TLS has not taken. */
         private int steps;
 
         /** Whether the server has answered the ClientHello. */
@@ -221,7 +221,7 @@ public final class TlsPort {
             }
         }
 
-        /** Runs after TLS has continued from the step, and has decoded the bytes that waited. */
+        /** Runs after TLS has taken the result of a step, and has decoded the waiting bytes. */
         private void stepEnded() {
             if (--steps > 0) {
                 return;

@@ -27,7 +27,7 @@ final class Settings {
     private final Map<ConfigKey, RawSetting> inFile = new LinkedHashMap<>();
     private final Map<String, String> mistakes = new LinkedHashMap<>();
 
-    /** The ignored line behind each warning that names a danger. */
+    /** Maps each warning that names a danger to the ignored line that causes the warning. */
     private final Map<String, RawSetting> endangering = new LinkedHashMap<>();
 
     private boolean refusedByStrictness;
@@ -148,7 +148,7 @@ final class Settings {
         }
     }
 
-    /** The warning about an ignored line, after the danger of ignoring such a name. */
+    /** Puts the danger of an ignored line before its warning, and remembers the line. */
     String withDanger(RawSetting line, String warning) {
         return withDanger(Danger.ofName(line.name()), line, warning);
     }

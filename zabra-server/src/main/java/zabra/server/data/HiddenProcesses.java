@@ -19,7 +19,7 @@ public final class HiddenProcesses {
     private static final Pattern SHARED =
             Pattern.compile("nfs.*|cifs|smb.*|ceph|lustre|gfs2|ocfs2|gpfs|9p|virtiofs|fuse\\..*");
 
-    /** These programs of a login hide their files, and are no servers. */
+    /** The check skips these login programs. They hide their open files, but write no log. */
     private static final Set<String> OF_A_LOGIN =
             Set.of(
                     "sshd",
@@ -44,7 +44,8 @@ public final class HiddenProcesses {
     static Optional<String> ofWriter(Path log) {
         try {
             int writer = Processes.owner(log);
-            // The first process is root's, so the mount option hidepid hides it, too.
+            // Detects the mount option hidepid, which hides process 1 because root owns that
+            // process.
             if (!Files.exists(Processes.ROOT.resolve("1"))) {
                 return Optional.of("the mount of /proc hides some processes");
             }

@@ -168,7 +168,7 @@ public record OwnerProcess(long pid, List<String> arguments, boolean isZooKeeper
         }
     }
 
-    /** Whether its configuration names other directories. Relative paths leave that open. */
+    /** Whether the process's zoo.cfg names only other directories. False for a relative path. */
     boolean namesOnlyOtherThan(DataDirs dirs) {
         try {
             Path config = Path.of(arguments.getLast());

@@ -55,7 +55,7 @@ public final class PortHolder {
         }
     }
 
-    /** It takes the user for a member of every group. */
+    /** Whether the modes let the user write here. Assumes that the user is in every group. */
     private static boolean othersMayWrite(Path directory, int user) throws IOException {
         for (Path each = directory; each != null; each = each.getParent()) {
             if ((mode(each) & OTHERS_ENTER) == 0 && Processes.owner(each) != user) {
@@ -69,7 +69,10 @@ public final class PortHolder {
         return (int) Files.getAttribute(file, "unix:mode");
     }
 
-    /** A Zabra server locks its directory, so the caller would have found it here. */
+    /**
+     * Whether the user runs servers, and all use other directories. A Zabra server counts as such,
+     * because the caller has found no lock in these directories.
+     */
     private static boolean runsOnlyOtherServers(int user, DataDirs dirs) {
         List<OwnerProcess> servers =
                 Processes.others().stream()

@@ -31,7 +31,7 @@ public interface ObjectStore {
                 : new DirectoryStore(Path.of(place));
     }
 
-    /** Says so if the store is a directory that its file system cannot sync. */
+    /** Returns a warning if the store is a directory that its file system cannot sync. */
     static Optional<String> syncWarning(String place) {
         try {
             return isRemote(place) ? Optional.empty() : DurableFiles.syncWarning(Path.of(place));

@@ -28,7 +28,10 @@ final class PemFiles {
 
     private PemFiles() {}
 
-    /** At least one. It leaves out those with limited uses, because {@link #write} drops limits. */
+    /**
+     * Returns at least one certificate. Skips a certificate with limited uses, because {@link
+     * #write} would drop its limits.
+     */
     static List<X509Certificate> readCertificates(Path file)
             throws IOException, GeneralSecurityException {
         List<X509Certificate> all = read(file, null).certificatesFor(CertificateUse.values());

@@ -100,7 +100,7 @@ public final class LocalTarget {
         if (process.isEmpty()) {
             return Optional.empty();
         }
-        // A service may have a /tmp of its own. A silent server would only be silent again.
+        // Tries the service's private /tmp, unless a server has already failed to answer.
         Path own = Path.of("/proc/" + process.getAsLong() + "/root/tmp");
         if (problems.stream().noneMatch(AdminException.class::isInstance)) {
             found = find(own, dirs, timeoutMillis, problems);
@@ -120,8 +120,8 @@ public final class LocalTarget {
     }
 
     /**
-     * @param problems gets why the server at a socket is of no use. The next socket may still be
-     *     the right one
+     * @param problems gets the reason why a socket cannot be used. The next socket may still be the
+     *     right one
      */
     private static Optional<LocalTarget> find(
             Path temporary, DataDirs dirs, int timeoutMillis, List<IOException> problems)

@@ -42,10 +42,10 @@ final class ProvenSocket {
                 throw new IOException(
                         "the socket "
                                 + path
-                                + " belongs to another server than that of "
+                                + " belongs to another server, not to the server of "
                                 + dirs.data()
-                                + ". Do containers share /tmp? Give each its own, or use --server"
-                                + " with a login");
+                                + ". Do containers share /tmp? Give each container its own /tmp, or"
+                                + " use --server with a login");
             }
             proven = file;
         }
@@ -67,7 +67,11 @@ final class ProvenSocket {
         return hasLock(file);
     }
 
-    /** Releases before 0.9.0 do not tell their directory. Only Linux has containers. */
+    /**
+     * Whether the listening process has locked the directory. Releases before 0.9.0 need this
+     * proof, because they do not tell their directory. True outside Linux, which alone has
+     * containers.
+     */
     private boolean hasLock(SocketFile file) throws IOException {
         if (!System.getProperty("os.name").equals("Linux")) {
             return true;

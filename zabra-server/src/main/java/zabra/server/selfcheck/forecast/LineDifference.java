@@ -46,7 +46,7 @@ record LineDifference(boolean dangerous, String text, String advice) {
      * Observers need not be in all lists, and one machine may have several names. A sender that
      * votes in neither list elects no leader, so its lines do not matter.
      *
-     * @param tunneled the servers whose addresses say nothing: see {@link #isTunneled}
+     * @param tunneled the servers behind tunnels: see {@link #isTunneled}
      * @param names looks a host up; empty if that fails
      */
     static Optional<LineDifference> of(
@@ -82,7 +82,10 @@ record LineDifference(boolean dangerous, String text, String advice) {
                                         misses(dialed.electionAddress(), open.electionAddress())));
     }
 
-    /** Another host with the same port may be a stale name that leads to another ensemble. */
+    /**
+     * Whether the dialed address cannot be the open one. Another host name alone is not enough,
+     * because a stale name may lead to another ensemble.
+     */
     private static boolean misses(PeerAddress dialed, PeerAddress open) {
         return dialed.port() != open.port()
                 || (dialed.isLoopback()
