@@ -281,13 +281,16 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
     /**
      * Semicolons separate them, because the names of certificates have commas. An identity behind a
      * comment sign gets no right. The comment itself stays a part of a name, and causes a warning.
-     * A sign before a digit begins no comment, because a name can be {@code CN=Team #1}.
+     * A sign before a number begins a comment only if a colon follows, because a name can be {@code
+     * CN=Team #1}.
      */
     static Values<List<Id>> identities() {
         return new Values<List<Id>>(
                         text ->
                                 Stream.of(
-                                                text.replaceFirst("(?s)(\\s#(?!\\d)[^;]*);.*", "$1")
+                                                text.replaceFirst(
+                                                                "(?s)(\\s#(?!\\d++[^:])[^;]*);.*",
+                                                                "$1")
                                                         .split(";", -1))
                                         .filter(part -> !part.isBlank())
                                         .map(Values::identity)

@@ -49,6 +49,7 @@ final class IdentityWarningsTest {
                     sasl:a;sasl:b #sasl:c;sasl:old       | false
                     sasl:a;sasl:b #Bob left;sasl:old     | false
                     sasl:a;sasl:b ## gone;sasl:old       | false
+                    sasl:a;sasl:b #2026: gone;sasl:old   | false
                     sasl:a;x509:CN=Team #1;sasl:old      | true
                     """)
     void anAdministratorBehindACommentSignHasNoRight(String list, boolean hasRight) {
