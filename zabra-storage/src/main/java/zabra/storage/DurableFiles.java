@@ -273,7 +273,7 @@ public final class DurableFiles {
     }
 
     /** The target of a link need not exist. */
-    private static Path followLinks(Path file) throws IOException {
+    static Path followLinks(Path file) throws IOException {
         Path target = file.toAbsolutePath();
         for (int links = 0; Files.isSymbolicLink(target); links++) {
             if (links == LINKS_MAX) {

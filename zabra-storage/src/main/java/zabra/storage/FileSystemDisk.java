@@ -112,7 +112,7 @@ public final class FileSystemDisk implements Disk {
                     ? Optional.of(
                             link
                                     + " is a link to "
-                                    + Files.readSymbolicLink(link)
+                                    + DurableFiles.followLinks(link)
                                     + ", which does not exist. Mount its disk, or correct the link")
                     : Optional.empty();
         } catch (IOException removed) {

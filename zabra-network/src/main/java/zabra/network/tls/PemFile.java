@@ -69,7 +69,7 @@ public final class PemFile {
                 CertificateUse.allowedBy(hasUses(block) ? in.readAllBytes() : new byte[0]));
     }
 
-    List<X509Certificate> certificates() {
+    public List<X509Certificate> certificates() {
         return entries.stream().map(Entry::certificate).toList();
     }
 

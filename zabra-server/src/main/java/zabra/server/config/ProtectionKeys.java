@@ -41,7 +41,8 @@ final class ProtectionKeys {
     static boolean isInForce(RawSetting line, Settings settings, AuthConfig auth) {
         String name = OtherSpellings.withoutPrefix(line.name());
         if (name.equals("requireClientAuthScheme")) {
-            return auth.enforceEnabled();
+            // Every client has an identity of the scheme ip.
+            return auth.enforceEnabled() && !auth.enforceSchemes().contains("ip");
         }
         if (!(resembled(name).map(KeyCatalog::named).orElse(null)
                 instanceof ConfigKey.Applied<?> key)) {

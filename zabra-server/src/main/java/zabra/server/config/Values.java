@@ -289,7 +289,7 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                         text ->
                                 Stream.of(
                                                 text.replaceFirst(
-                                                                "(?s)(\\s#(?!\\d++[^:])[^;]*);.*",
+                                                                "(?s)(\\s(?://|#(?!\\d++[^:]))[^;]*);.*",
                                                                 "$1")
                                                         .split(";", -1))
                                         .filter(part -> !part.isBlank())

@@ -50,7 +50,8 @@ public final class HiddenProcesses {
                 return Optional.of("the mount of /proc hides some processes");
             }
             return Processes.others().stream()
-                    .filter(pid -> Processes.isOf(writer, pid) && Processes.isHidden(pid))
+                    .filter(pid ->
+                            pid != 1 && Processes.isOf(writer, pid) && Processes.isHidden(pid))
                     .filter(pid -> !OF_A_LOGIN.contains(Processes.status(pid, "Name")))
                     .findFirst()
                     .map(pid ->
@@ -61,6 +62,10 @@ public final class HiddenProcesses {
         } catch (IOException e) {
             return Optional.of(UNKNOWN);
         }
+    }
+
+    static boolean isShared(Path file) throws IOException {
+        return SHARED.matcher(Files.getFileStore(file).type()).matches();
     }
 
     static Optional<String> reason(Path log, Path processes) {
@@ -77,9 +82,11 @@ public final class HiddenProcesses {
             if (!user.equals(writer) && !user.getName().equals("root")) {
                 return Optional.of("it cannot see the processes of the user " + writer.getName());
             }
-            String type = Files.getFileStore(log).type();
-            return SHARED.matcher(type).matches()
-                    ? Optional.of("other machines can write to this file system (" + type + ")")
+            return isShared(log)
+                    ? Optional.of(
+                            "other machines can write to this file system ("
+                                    + Files.getFileStore(log).type()
+                                    + ")")
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.of(UNKNOWN);

@@ -23,7 +23,23 @@ public final class PortHolder {
             return visible.get().usesOnlyOtherThan(dirs);
         }
         Set<Integer> users = Processes.usersListeningOn(port);
-        return !users.isEmpty() && users.stream().allMatch(user -> isUserElsewhere(user, dirs));
+        return !users.isEmpty()
+                && users.stream()
+                        .allMatch(user -> !forwards(user, port) && isUserElsewhere(user, dirs));
+    }
+
+    /** Whether Docker's proxy has the port. The server behind it may have any user. */
+    private static boolean forwards(int user, int port) {
+        return processesOf(user)
+                .anyMatch(each ->
+                        each.arguments().contains("-host-port")
+                                && each.arguments().contains(Integer.toString(port)));
+    }
+
+    private static Stream<OwnerProcess> processesOf(int user) {
+        return Processes.others().stream()
+                .filter(pid -> Processes.isOf(user, pid))
+                .map(OwnerProcess::read);
     }
 
     /** Linux hides the open files of another user, but shows the commands of that user. */
@@ -35,7 +51,10 @@ public final class PortHolder {
                     if (hasFileOf(user, directory)) {
                         return false;
                     }
-                    mayWrite |= othersMayWrite(directory.toRealPath(), user);
+                    // The server of a shared file system may treat all users alike.
+                    mayWrite |=
+                            HiddenProcesses.isShared(directory)
+                                    || othersMayWrite(directory.toRealPath(), user);
                 }
             }
             return !mayWrite || runsOnlyOtherServers(user, dirs);
@@ -75,9 +94,7 @@ public final class PortHolder {
      */
     private static boolean runsOnlyOtherServers(int user, DataDirs dirs) {
         List<OwnerProcess> servers =
-                Processes.others().stream()
-                        .filter(pid -> Processes.isOf(user, pid))
-                        .map(OwnerProcess::read)
+                processesOf(user)
                         .filter(each ->
                                 each.isZooKeeper()
                                         ? each.isZooKeeperAlone()

@@ -44,6 +44,7 @@ final class IdentityWarningsTest {
             delimiter = '|',
             textBlock =
                     """
+                    sasl:a;sasl:b // ;sasl:old           | false
                     sasl:a;sasl:b #;sasl:old             | false
                     sasl:a;sasl:b # was sasl:c;sasl:old  | false
                     sasl:a;sasl:b #sasl:c;sasl:old       | false

@@ -139,6 +139,12 @@ final class OtherUsersTest {
     }
 
     @Test
+    void theUserOfAProxyTellsNothing() throws IOException {
+        listen("--reuid=54322 --regid=54322", "-host-port", "" + port);
+        assertThat(seenByTheJob()).contains("elsewhere=false");
+    }
+
+    @Test
     void theConfigurationOfAServerShowsAnotherDirectoryUnlessItsUserHasWrittenHere()
             throws IOException {
         Files.setPosixFilePermissions(version, PosixFilePermissions.fromString("rwxrwxrwx"));

@@ -29,12 +29,16 @@ final class PemFiles {
     private PemFiles() {}
 
     /**
-     * Returns at least one certificate. Skips a certificate with limited uses, because {@link
-     * #write} would drop its limits.
+     * At least one. It refuses certificates with limited uses, because {@link #write} drops limits.
      */
     static List<X509Certificate> readCertificates(Path file)
             throws IOException, GeneralSecurityException {
-        List<X509Certificate> all = read(file, null).certificatesFor(CertificateUse.values());
+        PemFile pem = read(file, null);
+        List<X509Certificate> all = pem.certificates();
+        if (!pem.certificatesFor(CertificateUse.values()).containsAll(all)) {
+            throw new CertificateException(
+                    file + " limits the uses of a certificate. Remove that block");
+        }
         if (all.isEmpty()) {
             throw new CertificateException(file + " has no certificate");
         }

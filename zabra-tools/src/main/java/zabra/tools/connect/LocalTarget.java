@@ -114,8 +114,8 @@ public final class LocalTarget {
                                 + dirs.data()
                                 + " offers no local access here. It may still be starting, have"
                                 + " local.access=false, be an older release, or run as another user"
-                                + " or in another container. See its log, or use --server with a"
-                                + " login")
+                                + " or in another container. If its socket was just deleted, try"
+                                + " again. Otherwise see its log, or use --server with a login")
                 : problems.getFirst();
     }
 
@@ -126,7 +126,8 @@ public final class LocalTarget {
     private static Optional<LocalTarget> find(
             Path temporary, DataDirs dirs, int timeoutMillis, List<IOException> problems)
             throws IOException {
-        for (Path place : LocalAccess.places(temporary, dirs.data())) {
+        // Begins in dataDir, because the socket in /tmp may be that of a frozen neighbour.
+        for (Path place : LocalAccess.places(temporary, dirs.data()).reversed()) {
             ProvenSocket socket = new ProvenSocket(place, dirs, timeoutMillis);
             try {
                 var _ = socket.file();

@@ -239,6 +239,7 @@ public record DataLocation(Path place, Path log) {
             checkNothingLogged(dirs);
         }
         if (!Files.exists(dirs.snapshotFiles())) {
+            FileSystemDisk.refuseBrokenLink(dirs.snapshotFiles());
             throw new NoSuchFileException(
                     dirs.snapshotFiles().toAbsolutePath().toString(),
                     null,
@@ -252,6 +253,7 @@ public record DataLocation(Path place, Path log) {
     /** Refuses a directory without a log, because the log may be somewhere else. */
     private void checkNothingLogged(DataDirs dirs) throws IOException {
         if (!Files.exists(place)) {
+            FileSystemDisk.refuseBrokenLink(place);
             throw new NoSuchFileException(place.toString(), null, "no such file or directory");
         }
         boolean noted = refuseOtherLog(dirs);

@@ -130,6 +130,7 @@ public final class Source implements Closeable {
             addDirectory(path, log, notes);
             return;
         }
+        FileSystemDisk.refuseBrokenLink(path);
         byte[] head = FileKind.head(path);
         if (FileKind.of(head) == FileKind.SNAPSHOT && !keys.isEmpty()) {
             throw keys.notEncrypted(place);

@@ -44,6 +44,7 @@ final class IgnoredSettingsTest {
         "enforce.auth.enable=true enforce.auth.enabled=true enforce.auth.schemes=digest,",
         "zookeeper.audit.enable=true -Dzookeeper.audit.enable=true,",
         "audit.enabled=true audit.enable=true,",
+        "requireClientAuthScheme=sasl enforce.auth.enabled=true enforce.auth.schemes=ip, More",
         "zookeeper.sslQuorum=false,",
         "zookeeper.local.access=false, More clients may get in",
         "observerMasterPort=2191,",
