@@ -9,19 +9,25 @@ import time
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, field
 
-PING = struct.pack(">ii", -2, 11)
+EVENT_XID, PING_XID = -1, -2
+PING = struct.pack(">ii", PING_XID, 11)
 EXISTS_ROOT = struct.pack(">iii", 1, 3, 1) + b"/\0"
 # The Java client divides the session timeout by the number of servers for one attempt.
 ATTEMPTS_PER_TIMEOUT = 3
 PAUSE_SECONDS_MAX = 1.0
+KEPT_BYTES = 64
 
 
 class Connection(asyncio.Protocol):
-    """Sends one request at a time."""
+    """Sends one request at a time, and keeps only the start of each frame."""
 
     def __init__(self) -> None:
-        self.received = b""
+        # The start of the frame that is arriving, and how many of its bytes are missing.
+        self.start, self.missing = b"", 0
         self.reply: asyncio.Future[bytes] | None = None
+        self.has_session = False
+        self.heard = time.monotonic()
+        self.event = asyncio.Event()
         self.closed = asyncio.Event()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
@@ -29,11 +35,27 @@ class Connection(asyncio.Protocol):
         self.transport = transport
 
     def data_received(self, data: bytes) -> None:
-        self.received += data
-        end = 4 + int.from_bytes(self.received[:4], "big")
-        if len(self.received) >= end and self.reply and not self.reply.done():
-            self.reply.set_result(self.received[4:end])
-            self.received = self.received[end:]
+        rest = memoryview(data)
+        while rest:
+            count = min(len(rest), self.missing or 4 - len(self.start))
+            self.start += rest[: min(count, KEPT_BYTES - len(self.start))]
+            rest = rest[count:]
+            if self.missing:
+                self.missing -= count
+                if not self.missing:
+                    self.take(self.start[4:])
+                    self.start = b""
+            elif len(self.start) == 4:
+                self.missing = int.from_bytes(self.start, "big")
+
+    def take(self, frame: bytes) -> None:
+        self.heard = time.monotonic()
+        xid = int.from_bytes(frame[:4], "big", signed=True) if self.has_session else 0
+        self.has_session = True
+        if xid == EVENT_XID:
+            self.event.set()
+        elif self.reply and not self.reply.done() and (xid != PING_XID or self.asked == PING):
+            self.reply.set_result(frame)
 
     def connection_lost(self, exc: Exception | None) -> None:
         self.closed.set()
@@ -43,9 +65,12 @@ class Connection(asyncio.Protocol):
     async def ask(self, request: bytes) -> bytes:
         if self.closed.is_set():
             raise ConnectionError()
-        self.reply = asyncio.get_running_loop().create_future()
-        self.transport.write(len(request).to_bytes(4, "big") + request)
+        self.reply, self.asked = asyncio.get_running_loop().create_future(), request
+        self.send(request)
         return await self.reply
+
+    def send(self, request: bytes) -> None:
+        self.transport.write(len(request).to_bytes(4, "big") + request)
 
 
 @dataclass
@@ -53,11 +78,12 @@ class Client:
     """Keeps a session, and asks for a new one if that one expires."""
 
     ports: Sequence[int]
-    tls: ssl.SSLContext
+    tls: ssl.SSLContext | None
     timeout_seconds: float
     request: bytes = PING
     # None for a third of the timeout.
     rest_seconds: float | None = None
+    host: str = "127.0.0.1"
     session: bytes = bytes(8)
     password: bytes = bytes(16)
     connected: bool = False
@@ -87,7 +113,7 @@ class Client:
                     connection.transport.abort()
 
     async def connect(self, connection: Connection) -> None:
-        await asyncio.get_running_loop().create_connection(lambda: connection, "127.0.0.1", self.port, ssl=self.tls)
+        await asyncio.get_running_loop().create_connection(lambda: connection, self.host, self.port, ssl=self.tls)
         head = struct.pack(">iqi", 0, 0, int(self.timeout_seconds * 1000))
         response = await connection.ask(head + self.session + struct.pack(">i", 16) + self.password + b"\0")
         granted_millis, self.session, self.password = struct.unpack(">4xi8s4x16s", response[:36])

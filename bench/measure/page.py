@@ -67,6 +67,14 @@ def number(value: float) -> str:
     return f"{value:.3g}"
 
 
+def median_and_range(values: list[float]) -> str:
+    def short(value: float) -> str:
+        return f"{value:,.0f}" if value >= 100 or value == int(value) else f"{value:.1f}"
+
+    spread = f" ({short(min(values))} to {short(max(values))})" if min(values) != max(values) else ""
+    return short(statistics.median(values)) + spread
+
+
 def counted(values: list[Value]) -> list[float]:
     """The undisturbed ones if they are enough. Otherwise all, so that no kind of server keeps only its lucky round."""
     undisturbed = [v["value"] for v in values if not v["void"]]

@@ -71,7 +71,7 @@ class Server:
 
     def word(self, word):
         try:
-            with socket.create_connection(("localhost", self.port), 1) as s:
+            with socket.create_connection((self.host, self.port), 1) as s:
                 s.sendall(word)
                 s.settimeout(5)
                 answer = b""

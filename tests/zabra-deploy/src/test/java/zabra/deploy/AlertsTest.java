@@ -41,7 +41,7 @@ final class AlertsTest {
                 + " join-open reconfig-off ensemble-down ensemble-members-unknown"
                 + " ensemble-quorum-unknown ensemble-failover-unknown server-unasked"
                 + " server-details-unknown backup-store-unknown backup-unknown"
-                + " ensemble-zone-unknown setting-ignored";
+                + " ensemble-zone-unknown setting-ignored server-read-crowd";
 
     private static final String PLAIN = "chart/zabra/files/alerts.yaml";
 

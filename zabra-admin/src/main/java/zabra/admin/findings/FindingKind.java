@@ -184,6 +184,16 @@ public enum FindingKind {
             "After a restart, wait: the clients try again. If sessions have expired, give the"
                 + " servers more cores, or set tls.boringSsl=true. If this lasts, an address may"
                 + " flood the port: lower maxClientCnxns."),
+    SERVER_READ_CROWD(
+            "server-read-crowd",
+            Scope.STATUS,
+            Severity.WARNING,
+            StopRule.NONE,
+            "[long replies have waited](sizing.md#crowds) in the last minute, because many clients"
+                + " read at once. It is a warning only if more than a tenth of those clients have"
+                + " left",
+            "Find the large znode or list with zabra top. Make it smaller, or change it less often."
+                    + " Or add servers, or give the servers more bandwidth or cores."),
     SERVER_ALONE(
             "server-alone",
             Scope.STATUS,

@@ -223,7 +223,9 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         finders.forEach((finding, some) -> {
             if (some.size() == servers.size()) {
                 merged.add(Findings.about(some, finding).about(""));
-            } else if (finding.severity() != Severity.OK || finding.is(FindingKind.ACCESS_RULES)) {
+            } else if (finding.severity() != Severity.OK
+                    || finding.is(FindingKind.ACCESS_RULES)
+                    || finding.is(FindingKind.SERVER_READ_CROWD)) {
                 merged.add(Findings.about(some, finding));
             }
         });

@@ -22,6 +22,7 @@ import zabra.network.sasl.MechanismExchange;
 import zabra.network.sasl.SaslServers;
 import zabra.network.timer.ChannelTimer;
 import zabra.network.tls.ShownCertificate;
+import zabra.peer.port.Delivery;
 import zabra.peer.port.SaslExchange;
 import zabra.peer.port.Transport;
 import zabra.protocol.Id;
@@ -169,6 +170,13 @@ final class ChannelTransport implements Transport {
         return channel instanceof EpollSocketChannel socket && socket.isActive()
                 ? socket.tcpInfo().lastDataSent()
                 : Long.MAX_VALUE;
+    }
+
+    @Override
+    public Optional<Delivery> delivery() {
+        return channel instanceof EpollSocketChannel socket && socket.isActive()
+                ? TcpInfo.deliveryOf(socket)
+                : Optional.empty();
     }
 
     @Override

@@ -12,7 +12,6 @@ import zabra.peer.tenant.Resource;
 import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
-import zabra.protocol.RequestHeader;
 
 /** Applies the limits of tenants to the requests of one connection. Lane thread only. */
 final class Admission {
@@ -179,9 +178,7 @@ final class Admission {
         silentSinceMillis = Math.min(silentSinceMillis, lane.nowMillis());
         if (lane.nowMillis() - silentSinceMillis >= interval / 2) {
             silentSinceMillis = lane.nowMillis();
-            // Without a zxid: the request that waits may restore the client's watches, and a client
-            // that moves again restores them from the last zxid that it has seen.
-            connection.sender.reply(RequestHeader.PING_XID, 0, ErrorCode.OK);
+            connection.sender.replyToUnreadPing();
         }
         connection.waits.begin(WaitReason.TENANT_LIMIT);
         connection.flow().pause();

@@ -40,6 +40,7 @@ public final class ClientConnection implements ClientHandle.Connection {
     final Waits waits = new Waits();
     final ClientHandle handle;
     final Lane.Place place;
+    final LongReplies.Ticket longReplies;
     final FrameInput input;
     final ConnectionOutput output;
     final ClientLogin login;
@@ -66,6 +67,7 @@ public final class ClientConnection implements ClientHandle.Connection {
         stats = new ConnectionStats(context.clock.wallMillis(), transport.isSecure());
         handle = new ClientHandle(this, scheduler.mailbox());
         place = scheduler.new Place(this);
+        longReplies = scheduler.longReplies.new Ticket(this);
         input = new FrameInput(lane);
         output = new ConnectionOutput(lane, transport);
         flow =
@@ -464,6 +466,7 @@ public final class ClientConnection implements ClientHandle.Connection {
         moveTo(next);
         input.clear();
         flow.releaseClaims();
+        longReplies.release();
     }
 
     private void release() {

@@ -34,6 +34,7 @@ public final class ConnectionContext {
     final ReadExecutor reads;
     final SharedLimit outstanding;
     final SharedLimit outstandingBytes = new SharedLimit(RequestLimits.OUTSTANDING_BYTES_MAX);
+    private final LongReplyQueue longReplies;
     private final Predicate<ConnectRequest> throttle;
     private volatile AdmissionLimits admission;
     private final Acls enforced;
@@ -59,6 +60,7 @@ public final class ConnectionContext {
         this.replica = replica;
         this.reads = new ReadExecutor(shared, events);
         this.outstanding = new SharedLimit(limits.outstandingMax());
+        this.longReplies = new LongReplyQueue(clock);
         this.admission = admission;
         this.throttle = throttle;
         this.enforced = shared.acls().enforced();
@@ -83,6 +85,10 @@ public final class ConnectionContext {
                 acl.isEmpty()
                         ? identities.contains(Acls.SUPER)
                         : enforced.allows(acl, Acl.ADMIN, identities);
+    }
+
+    public LongReplyQueue longReplies() {
+        return longReplies;
     }
 
     AdminRequests admin() {

@@ -3,6 +3,7 @@ package zabra.peer.connection;
 import java.util.List;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.output.Backlog;
+import zabra.peer.port.Delivery;
 import zabra.peer.port.Transport;
 
 /**
@@ -19,6 +20,7 @@ final class ConnectionOutput {
     /** What the transport has, and the operating system has not accepted. */
     private long unread;
 
+    private long writtenBytes;
     private boolean blocked;
     private long progressMillis;
 
@@ -47,6 +49,7 @@ final class ConnectionOutput {
 
     private void write(byte[] bytes, int offset, int length) {
         transport.send(bytes, offset, length);
+        writtenBytes += length;
         setUnread(unread + length);
         lane.queued(length);
         lane.stats.countBytesSent(length);
@@ -100,6 +103,21 @@ final class ConnectionOutput {
     /** All bytes that the operating system has not accepted. */
     long bytes() {
         return unread + backlog.length();
+    }
+
+    /** Without a report of the operating system, the bytes that it has accepted count as done. */
+    Delivery delivery() {
+        return transport
+                .delivery()
+                .orElseGet(() ->
+                        new Delivery(
+                                writtenBytes - unread,
+                                blocked ? Delivery.State.UNDER_WAY : Delivery.State.DONE));
+    }
+
+    /** Whether the client's machine has all output. */
+    boolean isDelivered() {
+        return bytes() == 0 && delivery().state() == Delivery.State.DONE;
     }
 
     /** See {@link Backlog#eventBytes}. */

@@ -213,6 +213,12 @@ public final class FlowControl {
         transport.setReading(false);
     }
 
+    /** Pauses for long. Other connections get the memory that was reserved for the reply. */
+    void pauseWithoutReplyRoom() {
+        replyRoom.release();
+        pause();
+    }
+
     /** Pauses, but reads on while little input waits. That saves two system calls. */
     void pauseBriefly() {
         mode = Input.COLLECTED;

@@ -75,6 +75,7 @@ public final class Lane {
 
     final SlowClients slow;
     final ReadRounds rounds;
+    final LongReplies longReplies;
     private final List<Place> dirty = new ArrayList<>();
     private final ArrayDeque<Place> resumable = new ArrayDeque<>();
     private final ArrayDeque<Place> deferred = new ArrayDeque<>();
@@ -95,6 +96,7 @@ public final class Lane {
                 new Mailbox(wakeUp, memory.events, memory.budget.of(MemoryKind.EVENTS), slow);
         this.state = new LaneState(context, memory, mailbox);
         this.rounds = new ReadRounds(this);
+        this.longReplies = new LongReplies(this);
         this.timer = timer == null ? (task, _) -> mailbox.execute(task) : timer;
         context.shared.limits().onChange(() -> mailbox.execute(this::refreshLimits));
         context.shared.access().onChange(() -> mailbox.execute(this::forgetAccess));

@@ -18,9 +18,9 @@ import zabra.protocol.txn.RequestRecord;
 
 /**
  * Takes each request of a connection through these steps: its turn, the limits of tenants, the
- * paths of administrators, the read round, the access rules, and memory. Then the lane answers it,
- * or passes it to the replica. A request that must wait stays in the input, and later takes all
- * steps again.
+ * paths of administrators, the read round, the access rules, the queue of long replies, and memory.
+ * Then the lane answers it, or passes it to the replica. A request that must wait stays in the
+ * input, and later takes all steps again.
  *
  * <p>Order: the lane answers or refuses a request only if the replica has no earlier one of this
  * connection. Otherwise a read follows these requests through the replica, and sees their result; a
@@ -256,6 +256,7 @@ final class RequestDispatcher implements FrameInput.Owner {
                 ? route == Route.ORDERED
                 : ReplySizes.isAtMostOneZnode(op)
                         && !awaitsMove(op)
+                        && connection.longReplies.hasRoom()
                         && lane.memory.allReplies.hasPlenty();
     }
 
@@ -285,6 +286,10 @@ final class RequestDispatcher implements FrameInput.Owner {
         }
         if (!isOpen() || bytes > context.reads.replyBytesMax()) {
             return Math.max(bytes, ReplySizes.TOO_LARGE);
+        }
+        // Restored watches are answered with many short frames.
+        if (op.effect() != Effect.Read.RESTORES_WATCHES && !connection.longReplies.admit(bytes)) {
+            return WAIT;
         }
         bytes += margin(op);
         return flow.admitReply(bytes) ? bytes : WAIT;
@@ -478,6 +483,7 @@ final class RequestDispatcher implements FrameInput.Owner {
     /** The request that was checked last is answered or passed on. */
     private void account(long replyBytes) {
         handle.setUsed();
+        connection.longReplies.replied(replyBytes);
         admission.charge(lane.request, replyBytes);
         connection.load.request(lane.request, replyBytes);
     }

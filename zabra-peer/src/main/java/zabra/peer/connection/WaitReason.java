@@ -17,6 +17,8 @@ public enum WaitReason {
     REPORT(AdminGate.class, Stops.REQUEST),
     /** A linearizable read needs the answer to a sync. */
     READ_ROUND(ReadRounds.class, Stops.REQUEST),
+    /** The long replies of other connections need the link or the CPU. */
+    LONG_REPLIES(LongReplies.class, Stops.REQUEST),
     /** The lane must answer the next request itself, and the replica has earlier ones. */
     EARLIER_REQUESTS(FlowControl.class, Stops.REQUEST),
     /** The connection has too many requests in flight, or their replies may be too large. */

@@ -1,6 +1,7 @@
 package zabra.peer.port;
 
 import java.util.List;
+import java.util.Optional;
 import zabra.protocol.Id;
 import zabra.tree.acl.IpAuthProvider;
 
@@ -24,6 +25,11 @@ public interface Transport {
      */
     default long millisSinceSent() {
         return Long.MAX_VALUE;
+    }
+
+    /** What has become of the bytes that the operating system has accepted; empty if unknown. */
+    default Optional<Delivery> delivery() {
+        return Optional.empty();
     }
 
     /** Closes the connection when everything is sent. */

@@ -154,6 +154,9 @@ final class ServerProcess {
                                 tampering.port(place.sid(), connections.port()),
                                 settings.member());
         peer = peer(settings, ensemble, journal, saving);
+        if (options.tuning().shortRepliesWait()) {
+            peer.connections().longReplies().shrink(80, 40);
+        }
         processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
         if (alone) {

@@ -2,7 +2,9 @@ package zabra.simulator.machine;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Optional;
 import zabra.peer.connection.ClientConnection;
+import zabra.peer.port.Delivery;
 import zabra.peer.port.Transport;
 import zabra.protocol.JuteWriter;
 import zabra.simulator.world.Dice;
@@ -36,6 +38,7 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     /** How much of the first unread array was read. */
     private int readBytes;
 
+    private long sentBytes;
     private boolean reading = true;
     private boolean inputEnded;
     private boolean wroteAfterClose;
@@ -196,6 +199,7 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     private void write(int wanted) {
         long room = socket.isClosed() ? wanted : bufferBytes - socket.pendingBytes();
         int taken = Math.clamp(room, 0, wanted);
+        sentBytes += taken;
         byte[] bytes = queued.toByteArray();
         queued.clear();
         queued.writeBytes(bytes, taken, bytes.length - taken);
@@ -225,6 +229,15 @@ final class SimulatedTransport implements Transport, Network.Receiver {
         } else if (!awaitsRoom) {
             connection.onWritable();
         }
+    }
+
+    @Override
+    public Optional<Delivery> delivery() {
+        long underWay = socket.pendingBytes();
+        return Optional.of(
+                new Delivery(
+                        sentBytes - underWay,
+                        underWay > 0 ? Delivery.State.UNDER_WAY : Delivery.State.DONE));
     }
 
     @Override

@@ -13,6 +13,7 @@ import zabra.simulator.world.Network;
  *
  * @param writes the switches of the tree and of preparing
  * @param live the first values of the settings that a reload changes
+ * @param shortRepliesWait whether most replies count as long ones, for which there is little room
  */
 public record Tuning(
         Timers timers,
@@ -20,7 +21,8 @@ public record Tuning(
         Transfers transfers,
         Writes writes,
         int votersMin,
-        LiveSettings live) {
+        LiveSettings live,
+        boolean shortRepliesWait) {
     public static final Tuning USUAL =
             new Tuning(
                     Timers.USUAL,
@@ -28,7 +30,8 @@ public record Tuning(
                     Transfers.USUAL,
                     Writes.USUAL,
                     2,
-                    LiveSettings.USUAL);
+                    LiveSettings.USUAL,
+                    false);
 
     /**
      * @param initLimit in ticks, as is {@code syncLimit}
@@ -99,7 +102,8 @@ public record Tuning(
                 Transfers.draw(dice),
                 new Writes(dice.nextBoolean(), !dice.oneIn(4)),
                 dice.oneIn(4) ? 1 : 2,
-                LiveSettings.draw(dice));
+                LiveSettings.draw(dice),
+                dice.named("long replies").oneIn(4));
     }
 
     /** With ZooKeeper's timing, each silent fault lasts for these limits. */
@@ -109,12 +113,12 @@ public record Tuning(
                         Math.min(timers.initLimit, Timers.USUAL.initLimit),
                         Math.min(timers.syncLimit, Timers.USUAL.syncLimit),
                         timers.electionWaitMillis);
-        return new Tuning(shorter, connections, transfers, writes, votersMin, live);
+        return new Tuning(shorter, connections, transfers, writes, votersMin, live, false);
     }
 
     /** A single voter gives no leases. */
     Tuning withTwoVoters() {
-        return new Tuning(timers, connections, transfers, writes, 2, live);
+        return new Tuning(timers, connections, transfers, writes, 2, live, false);
     }
 
     NetworkOptions network(int tickMillis) {

@@ -106,7 +106,8 @@ final class Stage {
                         usual.transfers(),
                         usual.writes(),
                         usual.votersMin(),
-                        usual.live());
+                        usual.live(),
+                        false);
         return new MachineOptions(
                 TICK_MILLIS,
                 new MachineOptions.Log(

@@ -10,6 +10,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.Reports;
 import zabra.admin.reports.Reports.Client;
 import zabra.admin.reports.Reports.IdentityLoad;
@@ -20,6 +21,7 @@ import zabra.admin.survey.Answer.Located;
 import zabra.admin.survey.EnsembleLoad;
 import zabra.admin.survey.Result;
 import zabra.admin.survey.Sessions;
+import zabra.peer.connection.WaitReason;
 import zabra.protocol.Printable;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Sizes;
@@ -161,9 +163,22 @@ public record LoadText(int rowsMax, boolean byBytes) {
                         orDash(row.timeoutMillis()),
                         count(row.ephemeralCount()),
                         reasons.isEmpty() ? "nothing" : reasons);
-        return join(
-                table(List.of(row), 0, CLIENT + "|TIMEOUT MS|EPHEMERALS|WAITS FOR", _ -> cells),
-                row.ephemerals().stream().map(path -> "  " + path).toList());
+        List<String> lines =
+                join(
+                        table(
+                                List.of(row),
+                                0,
+                                CLIENT + "|TIMEOUT MS|EPHEMERALS|WAITS FOR",
+                                _ -> cells),
+                        row.ephemerals().stream().map(path -> "  " + path).toList());
+        return reasons.contains(WaitReason.LONG_REPLIES.label())
+                ? join(
+                        lines,
+                        List.of(
+                                "Many clients read long replies at once, and this client waits for"
+                                        + " its turn. "
+                                        + FindingKind.SERVER_READ_CROWD.advice()))
+                : lines;
     }
 
     public List<String> limits(EnsembleLoad.Limits all) {

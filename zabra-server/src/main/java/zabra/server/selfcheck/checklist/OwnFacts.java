@@ -275,6 +275,7 @@ public final class OwnFacts {
         }
         slowDisk().ifPresent(found::add);
         clientPorts.crowdFinding().ifPresent(found::add);
+        ReadCrowd.finding(peer.connections().longReplies()).ifPresent(found::add);
         long readMillis = disk.runningMillis();
         if (readMillis > Forecast.HANGING_MILLIS) {
             found.add(

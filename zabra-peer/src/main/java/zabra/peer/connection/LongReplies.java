@@ -1,0 +1,236 @@
+package zabra.peer.connection;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One lane's part of the {@link LongReplyQueue}. It measures the long replies that are under way,
+ * and keeps the clients that wait. Its timers run only while there are such connections. Lane
+ * thread only.
+ */
+final class LongReplies {
+    /** The pauses between two measurements: while reads wait, and otherwise. */
+    private static final int URGENT_MILLIS = 5;
+
+    private static final int CALM_MILLIS = 25;
+
+    /** So many measurements add a millisecond to the pause, because each is a system call. */
+    private static final int MEASUREMENTS_PER_MILLI = 8;
+
+    private static final int KEEP_MILLIS = 100;
+
+    /** A client that waits gets so many ping replies in one session timeout. */
+    private static final int PINGS_PER_TIMEOUT = 8;
+
+    /** The long replies of one connection. */
+    final class Ticket {
+        private final ClientConnection connection;
+
+        /** Null unless the connection waits. */
+        private LongReplyQueue.Entry entry;
+
+        private long nextPingMillis;
+
+        /** Null unless the connection is measured. */
+        private ReplyPace pace;
+
+        /** What this connection has added to the queue's room. */
+        private long roomBytes;
+
+        /** What this connection has added to the queue's number of replies under way. */
+        private int underWay;
+
+        /** Whether the next request has had its turn in the queue. */
+        private boolean admitted;
+
+        Ticket(ClientConnection connection) {
+            this.connection = connection;
+        }
+
+        /** Whether a reply of any length may begin. */
+        boolean hasRoom() {
+            return admitted || queue.hasRoom(roomBytes);
+        }
+
+        /** Whether a read with such a reply may run now. Otherwise the connection pauses. */
+        boolean admit(long replyBytes) {
+            if (!queue.isLong(replyBytes)
+                    || hasRoom()
+                    || (pace != null && pace.isFastFor(replyBytes))
+                    || isExempt()) {
+                return true;
+            }
+            connection.waits.begin(WaitReason.LONG_REPLIES);
+            connection.flow().pauseWithoutReplyRoom();
+            nextPingMillis = lane.nowMillis();
+            entry =
+                    new LongReplyQueue.Entry(
+                            replyBytes,
+                            lane.nowMillis(),
+                            () -> scheduler.mailbox().execute(() -> endWait(replyBytes)));
+            waiting.add(this);
+            keepSoon();
+            queue.add(entry);
+            return false;
+        }
+
+        private boolean isExempt() {
+            return connection.session() == null || connection.isLocal();
+        }
+
+        private void endWait(long replyBytes) {
+            roomBytes -= replyBytes;
+            underWay++;
+            entry = null;
+            waiting.remove(this);
+            if (!connection.isOpen()) {
+                noteChange();
+                publish();
+                return;
+            }
+            admitted = true;
+            begin(replyBytes);
+            connection.waits.end(WaitReason.LONG_REPLIES);
+            connection.resumeSoon();
+        }
+
+        /** A request was answered or passed on. */
+        void replied(long replyBytes) {
+            if (admitted) {
+                admitted = false;
+            } else if (queue.isLong(replyBytes) && connection.isOpen() && !isExempt()) {
+                begin(replyBytes);
+            }
+        }
+
+        private void begin(long replyBytes) {
+            if (pace == null) {
+                pace =
+                        new ReplyPace(
+                                connection.session().timeoutMillis(),
+                                queue.lateBytesMax(),
+                                connection.output.delivery().confirmedBytes());
+                measured.add(this);
+            }
+            pace.begin(replyBytes, lane.nowMillis());
+            noteChange();
+            publish();
+            measureAfter(URGENT_MILLIS);
+        }
+
+        /** Adds the change of this connection to what the lane will tell the queue. */
+        private void noteChange() {
+            long room = pace == null ? 0 : pace.room(lane.nowMillis());
+            int replies = pace != null && pace.isUnderWay() ? 1 : 0;
+            moreRoom += room - roomBytes;
+            moreReplies += replies - underWay;
+            roomBytes = room;
+            underWay = replies;
+        }
+
+        private void measure() {
+            ConnectionOutput output = connection.output;
+            if (!pace.isDone()) {
+                deliveredBytes +=
+                        pace.measure(
+                                output.delivery(),
+                                admitted || output.bytes() > 0 || connection.flow().inFlight() > 0,
+                                admitted || (output.bytes() > 0 && !output.isBlocked()),
+                                lane.nowMillis());
+            }
+            if (pace.isOver(lane.nowMillis())) {
+                pace = null;
+                measured.remove(this);
+            }
+            noteChange();
+        }
+
+        /**
+         * Sends a ping reply, because the server reads no pings of this client. Output renews the
+         * session, so a machine that has not confirmed the earlier output gets none.
+         */
+        private void keepClient() {
+            if (lane.nowMillis() >= nextPingMillis && connection.output.isDelivered()) {
+                nextPingMillis =
+                        lane.nowMillis() + connection.session().timeoutMillis() / PINGS_PER_TIMEOUT;
+                connection.sender.replyToUnreadPing();
+                connection.sender.takeLaneBuffer();
+            }
+        }
+
+        /** The connection takes no more requests. */
+        void release() {
+            if (entry != null) {
+                queue.remove(entry);
+                waiting.remove(this);
+            }
+            if (pace != null) {
+                pace = null;
+                measured.remove(this);
+                noteChange();
+                publish();
+            }
+        }
+    }
+
+    private final Lane scheduler;
+    private final LaneState lane;
+    private final LongReplyQueue queue;
+    private final Set<Ticket> waiting = new LinkedHashSet<>();
+    private final Set<Ticket> measured = new LinkedHashSet<>();
+    private boolean measuresLater;
+    private boolean keepsLater;
+
+    // See LongReplyQueue#change.
+    private long moreRoom;
+    private int moreReplies;
+    private long deliveredBytes;
+
+    LongReplies(Lane scheduler) {
+        this.scheduler = scheduler;
+        this.lane = scheduler.state;
+        this.queue = scheduler.context.longReplies();
+    }
+
+    private void publish() {
+        // Most replies of a busy reader change nothing, and so need no lock.
+        if (moreRoom != 0 || moreReplies != 0 || deliveredBytes != 0) {
+            queue.change(moreRoom, moreReplies, deliveredBytes);
+            moreRoom = 0;
+            moreReplies = 0;
+            deliveredBytes = 0;
+        }
+    }
+
+    private void measureAfter(int millis) {
+        if (!measuresLater) {
+            measuresLater = true;
+            scheduler.schedule(this::measureAll, millis + measured.size() / MEASUREMENTS_PER_MILLI);
+        }
+    }
+
+    private void measureAll() {
+        measuresLater = false;
+        List.copyOf(measured).forEach(Ticket::measure);
+        publish();
+        if (!measured.isEmpty()) {
+            measureAfter(queue.hasWaiters() ? URGENT_MILLIS : CALM_MILLIS);
+        }
+    }
+
+    private void keepSoon() {
+        if (!keepsLater) {
+            keepsLater = true;
+            scheduler.schedule(this::keepAll, KEEP_MILLIS);
+        }
+    }
+
+    private void keepAll() {
+        keepsLater = false;
+        List.copyOf(waiting).forEach(Ticket::keepClient);
+        if (!waiting.isEmpty()) {
+            keepSoon();
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package zabra.peer.connection;
+
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.SequencedSet;
+import zabra.peer.port.Clock;
+
+/**
+ * The reads of all lanes that wait before a long reply, and the room for such replies. There is one
+ * queue, because the lanes share the link and the CPU. Thread-safe.
+ *
+ * <p>A client leaves if no whole frame comes for two thirds of its session timeout, and then asks
+ * again. If the replies of a crowd shared the link evenly, all would be late, again and again.
+ */
+public final class LongReplyQueue {
+    /** Shorter replies never wait. */
+    private static final int LONG_BYTES = 32 << 10;
+
+    /** The room while no long reply is under way. */
+    private static final long BASE_BYTES = 2 << 20;
+
+    /** The newest read gets one of so many turns, so that it need not wait for a whole crowd. */
+    private static final int TURNS = 4;
+
+    /** A shorter wait is no crowd. */
+    private static final long CROWD_MILLIS = 1_000;
+
+    private static final long REMEMBERED_MILLIS = 60_000;
+
+    /**
+     * The reads that have waited for more than a second, since the last calm minute.
+     *
+     * @param left those whose connections have ended while they waited
+     */
+    public record Crowd(long reads, long left, long longestMillis) {}
+
+    /** A read in the queue. */
+    static final class Entry {
+        private final long bytes;
+        private final long sinceMillis;
+        private final Runnable admitted;
+
+        /**
+         * @param admitted runs on any thread when the queue has taken the bytes from the room, and
+         *     counted the reply as under way. It must not block
+         */
+        Entry(long bytes, long sinceMillis, Runnable admitted) {
+            this.bytes = bytes;
+            this.sinceMillis = sinceMillis;
+            this.admitted = admitted;
+        }
+    }
+
+    private final Clock clock;
+    private final SequencedSet<Entry> waiting = new LinkedHashSet<>();
+    private final ThroughputSearch search = new ThroughputSearch();
+    private volatile int longBytes = LONG_BYTES;
+    private volatile long baseBytes = BASE_BYTES;
+
+    /** The sum of {@link ReplyPace#room} of all connections. */
+    private volatile long roomBytes;
+
+    private volatile boolean hasWaiters;
+    private int underWay;
+    private int turn;
+    private Crowd crowd = new Crowd(0, 0, 0);
+    private long crowdMillis;
+
+    LongReplyQueue(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Lets the short replies of a simulation wait. */
+    public void shrink(int newLongBytes, long newBaseBytes) {
+        longBytes = newLongBytes;
+        baseBytes = newBaseBytes;
+    }
+
+    boolean isLong(long replyBytes) {
+        return replyBytes > longBytes;
+    }
+
+    /** See {@link ReplyPace#ReplyPace}. */
+    long lateBytesMax() {
+        return baseBytes / 4;
+    }
+
+    boolean hasWaiters() {
+        return hasWaiters;
+    }
+
+    /**
+     * Whether a long reply may begin at once.
+     *
+     * @param ownBytes what the asking connection has added to the room
+     */
+    boolean hasRoom(long ownBytes) {
+        return !hasWaiters && baseBytes + roomBytes - ownBytes > 0;
+    }
+
+    synchronized void add(Entry entry) {
+        waiting.add(entry);
+        change(0, 0, 0);
+    }
+
+    /** The read's connection has ended. It does nothing if the read has had its turn. */
+    synchronized void remove(Entry entry) {
+        if (waiting.remove(entry)) {
+            count(entry, 1);
+            hasWaiters = !waiting.isEmpty();
+        }
+    }
+
+    /**
+     * Takes what a lane has seen, and admits the reads that fit.
+     *
+     * @param moreRoom the change of the room
+     * @param moreReplies the change of the number of connections with a long reply under way
+     * @param deliveredBytes have reached clients since the lane's last call
+     */
+    synchronized void change(long moreRoom, int moreReplies, long deliveredBytes) {
+        long room = roomBytes + moreRoom;
+        underWay += moreReplies;
+        if (hasWaiters) {
+            search.note(deliveredBytes, underWay, clock.monotonicMillis());
+        }
+        while ((baseBytes + room > 0 || underWay < search.replies()) && !waiting.isEmpty()) {
+            turn = (turn + 1) % TURNS;
+            Entry next = turn == 0 ? waiting.removeLast() : waiting.removeFirst();
+            room -= next.bytes;
+            underWay++;
+            count(next, 0);
+            next.admitted.run();
+        }
+        roomBytes = room;
+        hasWaiters = !waiting.isEmpty();
+    }
+
+    private void count(Entry entry, int left) {
+        long nowMillis = clock.monotonicMillis();
+        long millis = nowMillis - entry.sinceMillis;
+        if (millis > CROWD_MILLIS) {
+            Crowd old = lastCrowd().orElse(new Crowd(0, 0, 0));
+            crowd = new Crowd(old.reads + 1, old.left + left, Math.max(old.longestMillis, millis));
+            crowdMillis = nowMillis;
+        }
+    }
+
+    /** Empty if no read has ended a long wait in the last minute. */
+    public synchronized Optional<Crowd> lastCrowd() {
+        return crowd.reads > 0 && clock.monotonicMillis() - crowdMillis < REMEMBERED_MILLIS
+                ? Optional.of(crowd)
+                : Optional.empty();
+    }
+
+    /** The reads that wait now. */
+    public synchronized int size() {
+        return waiting.size();
+    }
+}

@@ -1,0 +1,137 @@
+package zabra.peer.connection;
+
+import zabra.peer.port.Delivery;
+
+/**
+ * Measures how fast one connection gets its long replies, and says what that means for the replies
+ * that wait. A fast reply shows that the link and the CPU have room for more replies. A late reply
+ * shows the opposite, unless its own client is the cause. Lane thread only.
+ */
+final class ReplyPace {
+    /** A reply that takes less than this is fast. Many replies at once would lose more packets. */
+    private static final int FAST_MILLIS_MAX = 250;
+
+    /** A fast reply makes room for at most so many others, whose clients may have other links. */
+    private static final int FOLLOWERS_MAX = 4;
+
+    /** A reply is late if it takes more than this part of the session timeout. */
+    private static final int LATE_DIVISOR = 6;
+
+    /** The rate is an average over about this time. */
+    private static final double MEMORY_MILLIS = 500;
+
+    /** The measuring ends for a client that has refused bytes for so long in all. */
+    private static final int REFUSED_MILLIS_MAX = 500;
+
+    private static final int SECOND_MILLIS = 1_000;
+
+    private final int timeoutMillis;
+    private final int fastMillis;
+    private final long lateBytesMax;
+
+    /** The longest reply that is under way. */
+    private long replyBytes;
+
+    private long owedBytes;
+    private long confirmedBytes;
+    private double recentBytes;
+    private double recentMillis;
+    private long beganMillis;
+    private long measuredMillis;
+    private long refusedMillis;
+    private boolean refused;
+    private boolean waitsForServer;
+
+    /**
+     * @param lateBytesMax the most room that a late reply takes, so that a few slow clients stop
+     *     nobody
+     */
+    ReplyPace(int timeoutMillis, long lateBytesMax, long confirmedBytes) {
+        this.timeoutMillis = timeoutMillis;
+        this.fastMillis =
+                Math.clamp(timeoutMillis / LATE_DIVISOR / 4, FOLLOWERS_MAX + 1, FAST_MILLIS_MAX);
+        this.lateBytesMax = lateBytesMax;
+        this.confirmedBytes = confirmedBytes;
+    }
+
+    /** A reply of this length begins. */
+    void begin(long bytes, long nowMillis) {
+        if (isDone()) {
+            replyBytes = 0;
+            measuredMillis = nowMillis;
+        }
+        replyBytes = Math.max(replyBytes, bytes);
+        owedBytes += bytes;
+        beganMillis = nowMillis;
+    }
+
+    /**
+     * @param moreToCome whether the server has more output, or may get more from the replica
+     * @param hasUnoffered whether the socket would take output that the server has not offered yet
+     * @return the bytes that have reached the client since the last measurement
+     */
+    long measure(Delivery delivery, boolean moreToCome, boolean hasUnoffered, long nowMillis) {
+        long millis = nowMillis - measuredMillis;
+        long bytes = Math.max(0, delivery.confirmedBytes() - confirmedBytes);
+        double kept = MEMORY_MILLIS / (MEMORY_MILLIS + (double) millis);
+        recentBytes = recentBytes * kept + (double) bytes;
+        recentMillis = recentMillis * kept + (double) millis;
+        confirmedBytes = delivery.confirmedBytes();
+        measuredMillis = nowMillis;
+        boolean idle = delivery.state() == Delivery.State.DONE && !moreToCome;
+        owedBytes = idle ? 0 : Math.max(0, owedBytes - bytes);
+        refused = delivery.state() == Delivery.State.REFUSED;
+        refusedMillis += refused ? millis : 0;
+        waitsForServer = hasUnoffered;
+        return bytes;
+    }
+
+    boolean isDone() {
+        return owedBytes == 0;
+    }
+
+    /** Whether a reply needs the link or the CPU now. */
+    boolean isUnderWay() {
+        return !isDone() && !refused;
+    }
+
+    /** Whether these replies say nothing more about the link and the CPU. */
+    boolean isOver(long nowMillis) {
+        return isDone()
+                ? nowMillis - measuredMillis >= fastMillis
+                : refusedMillis >= REFUSED_MILLIS_MAX || nowMillis - beganMillis > timeoutMillis;
+    }
+
+    /** Whether the connection gets so many bytes fast, at its present rate. */
+    boolean isFastFor(long bytes) {
+        return bytesIn(fastMillis) >= bytes;
+    }
+
+    private long bytesIn(int millis) {
+        return (long)
+                (recentBytes * millis / Math.max(recentMillis, fastMillis / (FOLLOWERS_MAX + 1.0)));
+    }
+
+    /**
+     * The bytes of other replies for which this connection makes room. Negative if it takes room.
+     */
+    long room(long nowMillis) {
+        long spareBytes = bytesIn(fastMillis) - replyBytes;
+        if (refused) {
+            return 0;
+        }
+        if (spareBytes >= 0) {
+            return Math.min(spareBytes, FOLLOWERS_MAX * replyBytes);
+        }
+        if (isDone()) {
+            return 0;
+        }
+        if (nowMillis - beganMillis < 2L * fastMillis) {
+            return spareBytes;
+        }
+        long lateBytes =
+                Math.clamp(replyBytes - bytesIn(timeoutMillis / LATE_DIVISOR), 0, lateBytesMax);
+        // A client on a slow link of its own takes only what it uses of the server's link.
+        return -(waitsForServer ? lateBytes : Math.min(lateBytes, bytesIn(SECOND_MILLIS)));
+    }
+}

@@ -1,0 +1,17 @@
+package zabra.peer.port;
+
+/**
+ * How far the output of a socket has come.
+ *
+ * @param confirmedBytes grows by each byte that reaches the client's machine
+ */
+public record Delivery(long confirmedBytes, State state) {
+    /** What the operating system does with the bytes that it has accepted. */
+    public enum State {
+        /** The client's machine has confirmed all bytes. */
+        DONE,
+        UNDER_WAY,
+        /** The client has no room for more bytes, because it does not read fast enough. */
+        REFUSED
+    }
+}

@@ -1,0 +1,185 @@
+package zabra.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.peer.SharedLink.TIMEOUT_MILLIS;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.peer.SharedLink.Reader;
+import zabra.peer.connection.LongReplyQueue;
+import zabra.peer.connection.WaitReason;
+import zabra.protocol.ReplyHeader;
+
+/** A crowd reads a large znode. All times are simulated, and rates are bytes in a millisecond. */
+final class LongRepliesTest {
+    private static final int BYTES = 900_000;
+    private static final int RATE = 18_750;
+
+    private final PeerHarness server = new PeerHarness();
+    private SharedLink link;
+    private PeerHarness.Client writer;
+
+    private void start(int lanes, long rate, int bytes) {
+        link = new SharedLink(server, lanes);
+        writer = server.connect();
+        writer.create(1, "/large", "x".repeat(bytes));
+        server.sync();
+        link.rate = rate;
+    }
+
+    private static void ask(List<Reader> crowd) {
+        crowd.forEach(each -> each.ask(1, "/large"));
+    }
+
+    /** The time until all have a reply. */
+    private long await(List<Reader> crowd) {
+        long begin = server.millis;
+        while (crowd.stream().anyMatch(each -> each.xids.isEmpty())) {
+            assertThat(server.millis - begin).isLessThan(200_000);
+            link.pass(5);
+        }
+        return server.millis - begin;
+    }
+
+    private static boolean waits(Reader reader) {
+        return reader.connection.waitReasons().contains(WaitReason.LONG_REPLIES);
+    }
+
+    private LongReplyQueue queue() {
+        return server.peer.connections().longReplies();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 200, 900000, 18750",
+        "4, 200, 900000, 18750",
+        "7, 200, 900000, 18750",
+        "4, 100, 900000, 3750",
+        "4, 200, 900000, 1250000",
+        "4, 1500, 100000, 18750"
+    })
+    void theLinkStaysBusyAndNoClientWaitsLongForAFrame(int lanes, int count, int bytes, int rate) {
+        start(lanes, rate, bytes);
+        List<Reader> crowd = link.connect(count);
+        ask(crowd);
+        assertThat(await(crowd)).isLessThan(50 + 11L * count * bytes / rate / 10);
+        assertThat(crowd).allMatch(each -> each.longestSilenceMillis < TIMEOUT_MILLIS / 2);
+    }
+
+    @Test
+    void theServerRecoversAndSetsNoMoreTimers() {
+        start(4, RATE, BYTES);
+        List<Reader> crowd = link.connect(100);
+        ask(crowd);
+        link.pass(2_000);
+        crowd.forEach(each -> each.connection.onClosed());
+        assertThat(queue().lastCrowd().orElseThrow().left()).isGreaterThan(40);
+        link.pass(2_000);
+        long timers = link.scheduled;
+        link.pass(60_000);
+        assertThat(link.scheduled).isEqualTo(timers);
+        assertThat(queue().lastCrowd()).isEmpty();
+        List<Reader> later = link.connect(4);
+        ask(later);
+        assertThat(later.stream().map(LongRepliesTest::waits))
+                .containsExactly(false, false, false, true);
+    }
+
+    @Test
+    void aClientThatWaitsKeepsTheOrderOfItsRepliesAndEvents() {
+        start(1, RATE, BYTES);
+        List<Reader> crowd = link.connect(100);
+        Reader client = crowd.get(70);
+        client.ask(1, "/");
+        ask(crowd.subList(0, 70));
+        client.ask(2, "/large");
+        client.ask(3, "/");
+        ask(crowd.subList(71, 100));
+        writer.setData(2, "/", "new");
+        link.pass(500);
+        assertThat(waits(client)).isTrue();
+        link.pass(5_000);
+        assertThat(client.xids).containsExactly(1, ReplyHeader.NOTIFICATION_XID, 2, 3);
+        assertThat(client.pings).isPositive();
+    }
+
+    @Test
+    void smallReadsAndWritesDoNotWait() {
+        start(1, RATE, BYTES);
+        ask(link.connect(100));
+        writer.frames();
+        writer.getData(2, "/", false);
+        assertThat(writer.xids()).containsExactly(2);
+        writer.create(3, "/other", "x".repeat(BYTES));
+        server.sync();
+        assertThat(writer.xids()).containsExactly(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, true, 200",
+        "100, true, 200",
+        "0, false, 200",
+        "300, false, 200",
+        "100, false, 3"
+    })
+    void slowClientsDoNotHoldBackAFastOne(int rate, boolean refuse, int count) {
+        start(4, 125_000, BYTES);
+        List<Reader> slow = link.connect(count);
+        for (Reader each : slow) {
+            each.rate = rate;
+            each.refuses = refuse;
+        }
+        List<Reader> fast = link.connect(1);
+        ask(slow);
+        ask(fast);
+        assertThat(await(fast)).isLessThan(refuse ? 100 : 1_100);
+    }
+
+    /** Each client alone needs one or three seconds. */
+    @ParameterizedTest
+    @CsvSource({"900", "300"})
+    void clientsWithSlowLinksOfTheirOwnSoonReadAllAtOnce(int rate) {
+        start(4, 1_250_000, BYTES);
+        List<Reader> crowd = link.connect(200);
+        for (Reader each : crowd) {
+            each.rate = rate;
+            each.repeats = true;
+        }
+        ask(crowd);
+        assertThat(await(crowd)).isLessThan(BYTES / rate + 4_000);
+        crowd.forEach(each -> each.xids.clear());
+        link.pass(9_000);
+        assertThat(crowd.stream().mapToInt(each -> each.xids.size()).sum())
+                .isGreaterThan(200 * (9_000 * rate / BYTES) * 9 / 10);
+    }
+
+    @Test
+    void aSlowLinkIsProtectedAlsoWhileOneClientIsFast() {
+        start(4, RATE, BYTES);
+        Reader busy = link.connect(1).getFirst();
+        busy.repeats = true;
+        busy.ask(1, "/large");
+        link.pass(1_000);
+        List<Reader> crowd = link.connect(200);
+        ask(crowd);
+        assertThat(await(crowd)).isLessThan(13_000);
+        assertThat(crowd).allMatch(each -> each.longestSilenceMillis < TIMEOUT_MILLIS / 2);
+    }
+
+    @Test
+    void aMachineThatIsGoneLosesItsSessionWhileItsReadWaits() {
+        start(1, 3_750, BYTES);
+        List<Reader> crowd = link.connect(200);
+        Reader gone = crowd.get(140);
+        gone.rate = 0;
+        ask(crowd);
+        link.pass(TIMEOUT_MILLIS);
+        assertThat(waits(gone)).isTrue();
+        link.pass(TIMEOUT_MILLIS + 6_000);
+        assertThat(gone.connection.isOpen()).isFalse();
+        assertThat(waits(crowd.get(139))).isTrue();
+    }
+}

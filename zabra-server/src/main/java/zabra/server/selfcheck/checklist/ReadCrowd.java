@@ -1,0 +1,31 @@
+package zabra.server.selfcheck.checklist;
+
+import java.util.Optional;
+import zabra.admin.findings.Finding;
+import zabra.admin.findings.FindingKind;
+import zabra.peer.connection.LongReplyQueue;
+
+/** Tells the operator that long replies have waited. */
+final class ReadCrowd {
+    /** Some clients end for reasons of their own, so a warning needs more than one in so many. */
+    private static final int LEFT_DIVISOR = 10;
+
+    private ReadCrowd() {}
+
+    static Optional<Finding> finding(LongReplyQueue queue) {
+        return queue.lastCrowd().map(crowd -> finding(crowd, queue.size()));
+    }
+
+    static Finding finding(LongReplyQueue.Crowd crowd, int waiting) {
+        Finding found =
+                FindingKind.SERVER_READ_CROWD.found(
+                        "Many clients read long replies at once, so the server lets them take turns. Reads that have waited for more than a second: %d, for at most %s. Clients that have left meanwhile: %d. Reads that wait now: %d."
+                                .formatted(
+                                        crowd.reads(),
+                                        Finding.duration(crowd.longestMillis()),
+                                        crowd.left(),
+                                        waiting));
+        boolean harmed = crowd.left() > 1 + (crowd.reads() + waiting) / LEFT_DIVISOR;
+        return harmed ? found : found.as(Finding.Severity.OK);
+    }
+}
