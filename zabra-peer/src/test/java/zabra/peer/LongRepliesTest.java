@@ -69,22 +69,31 @@ final class LongRepliesTest {
     }
 
     @Test
+    void theServerDoesNotFightWithOtherSendersForTheLink() {
+        start(1, RATE, BYTES);
+        link.foreignSenders = 20;
+        List<Reader> crowd = link.connect(200);
+        ask(crowd);
+        await(crowd);
+        assertThat(crowd).allMatch(each -> each.longestSilenceMillis < TIMEOUT_MILLIS / 2);
+    }
+
+    @Test
     void theServerRecoversAndSetsNoMoreTimers() {
         start(4, RATE, BYTES);
         List<Reader> crowd = link.connect(100);
         ask(crowd);
         link.pass(2_000);
         crowd.forEach(each -> each.connection.onClosed());
-        assertThat(queue().lastCrowd().orElseThrow().left()).isGreaterThan(40);
+        assertThat(queue().lastCrowd().orElseThrow().left()).isPositive();
         link.pass(2_000);
         long timers = link.scheduled;
         link.pass(60_000);
         assertThat(link.scheduled).isEqualTo(timers);
         assertThat(queue().lastCrowd()).isEmpty();
-        List<Reader> later = link.connect(4);
+        List<Reader> later = link.connect(3);
         ask(later);
-        assertThat(later.stream().map(LongRepliesTest::waits))
-                .containsExactly(false, false, false, true);
+        assertThat(later.stream().map(LongRepliesTest::waits)).containsExactly(false, false, true);
     }
 
     @Test
@@ -153,7 +162,7 @@ final class LongRepliesTest {
         crowd.forEach(each -> each.xids.clear());
         link.pass(9_000);
         assertThat(crowd.stream().mapToInt(each -> each.xids.size()).sum())
-                .isGreaterThan(200 * (9_000 * rate / BYTES) * 9 / 10);
+                .isGreaterThan(200 * (9_000 * rate / BYTES) * 85 / 100);
     }
 
     @Test

@@ -89,6 +89,8 @@ final class ReplyMemoryTest {
 
     /** Each keeps another version of the znode, until the last one has to wait. */
     private List<PeerHarness.Client> fillBudget() {
+        // All replies begin at one instant, as they do after a fast reader has made room.
+        harness.peer.connections().longReplies().resize(0, Integer.MAX_VALUE);
         writer.create(1, "/b", "");
         List<PeerHarness.Client> clients = new ArrayList<>();
         while (clients.size() < 100 && !harness.peer.budget().of(MemoryKind.REPLIES).hasWaiters()) {

@@ -152,6 +152,9 @@ final class SharedLink {
     /** In bytes for each millisecond. */
     long rate = Integer.MAX_VALUE;
 
+    /** So many connections of other servers use the link, too. */
+    int foreignSenders;
+
     SharedLink(PeerHarness server, int laneCount) {
         this.server = server;
         for (int i = 0; i < laneCount; i++) {
@@ -202,7 +205,7 @@ final class SharedLink {
         busy.sort(Comparator.comparingLong(SharedLink::wanted));
         long left = rate * STEP_MILLIS;
         for (int i = 0; i < busy.size(); i++) {
-            long bytes = Math.min(wanted(busy.get(i)), left / (busy.size() - i));
+            long bytes = Math.min(wanted(busy.get(i)), left / (busy.size() - i + foreignSenders));
             left -= bytes;
             busy.get(i).receive(bytes);
         }

@@ -458,8 +458,7 @@ public final class ClientConnection implements ClientHandle.Connection {
     }
 
     private boolean wantsToEnd() {
-        return (finishing && input.isEmpty())
-                || (inputEnded && !waitReasons().contains(WaitReason.TURN));
+        return (finishing && input.isEmpty()) || (inputEnded && !turn.isWaiting());
     }
 
     private void endInput(ConnectionState next) {

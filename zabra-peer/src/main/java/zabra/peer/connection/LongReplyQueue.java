@@ -17,7 +17,7 @@ public final class LongReplyQueue {
     private static final int LONG_BYTES = 32 << 10;
 
     /** The room while no long reply is under way. */
-    private static final long BASE_BYTES = 2 << 20;
+    private static final long BASE_BYTES = 1 << 20;
 
     /** The newest read gets one of so many turns, so that it need not wait for a whole crowd. */
     private static final int TURNS = 4;
@@ -70,8 +70,8 @@ public final class LongReplyQueue {
         this.clock = clock;
     }
 
-    /** Lets the short replies of a simulation wait. */
-    public void shrink(int newLongBytes, long newBaseBytes) {
+    /** Sets other limits for a simulation or a test, before the first reply. */
+    public void resize(int newLongBytes, long newBaseBytes) {
         longBytes = newLongBytes;
         baseBytes = newBaseBytes;
     }
@@ -120,10 +120,8 @@ public final class LongReplyQueue {
      */
     synchronized void change(long moreRoom, int moreReplies, long deliveredBytes) {
         long room = roomBytes + moreRoom;
+        search.note(deliveredBytes, underWay, !waiting.isEmpty(), clock.monotonicMillis());
         underWay += moreReplies;
-        if (hasWaiters) {
-            search.note(deliveredBytes, underWay, clock.monotonicMillis());
-        }
         while ((baseBytes + room > 0 || underWay < search.replies()) && !waiting.isEmpty()) {
             turn = (turn + 1) % TURNS;
             Entry next = turn == 0 ? waiting.removeLast() : waiting.removeFirst();

@@ -11,11 +11,24 @@ final class ThroughputSearch {
     /** A trial adds half of the replies, and succeeds if the throughput grows by this factor. */
     private static final double GAIN_MIN = 1.2;
 
+    /**
+     * The search pauses while a reply gets less than this part of its best rate. A gain is then
+     * taken from other senders on the same link, such as the other servers, and these would try the
+     * same.
+     */
+    private static final double PACE_MIN = 0.7;
+
     /** The result is forgotten if no read has waited for so long. */
     private static final int REMEMBERED_MILLIS = 5_000;
 
-    private long periodStartMillis = Long.MIN_VALUE / 2;
+    private long waitedMillis = Long.MIN_VALUE / 2;
+    private long periodStartMillis;
     private long periodBytes;
+
+    /** The times that all replies were under way in this period, added up. */
+    private long replyMillis;
+
+    private long notedMillis;
     private long nextTrialMillis = Long.MIN_VALUE / 2;
     private int replies;
 
@@ -23,6 +36,7 @@ final class ThroughputSearch {
     private double rateBefore = -1;
 
     private int repliesBefore;
+    private double bestPace;
 
     /** So many replies may be under way, whatever their pace. */
     int replies() {
@@ -30,34 +44,50 @@ final class ThroughputSearch {
     }
 
     /**
-     * Call it after each measurement while reads wait.
+     * Call it before each change of the queue.
      *
      * @param bytes have reached clients since the last call
+     * @param underWay the number of replies since the last call
      */
-    void note(long bytes, int underWay, long nowMillis) {
-        long millis = nowMillis - periodStartMillis;
-        periodBytes += bytes;
-        if (millis < PERIOD_MILLIS) {
-            return;
-        }
-        if (millis < 2 * PERIOD_MILLIS) {
-            endPeriod((double) periodBytes / (double) millis, underWay, nowMillis);
-        } else {
-            // No read has waited for a while, or the server has stood still.
-            replies = millis > REMEMBERED_MILLIS ? 0 : replies;
+    void note(long bytes, int underWay, boolean readsWait, long nowMillis) {
+        if (nowMillis - waitedMillis > REMEMBERED_MILLIS) {
+            replies = 0;
+            bestPace = 0;
             rateBefore = -1;
+            beginPeriod(nowMillis);
+        } else {
+            periodBytes += bytes;
+            replyMillis += underWay * (nowMillis - notedMillis);
         }
-        periodStartMillis = nowMillis;
-        periodBytes = 0;
+        notedMillis = nowMillis;
+        waitedMillis = readsWait ? nowMillis : waitedMillis;
+        if (nowMillis - periodStartMillis >= PERIOD_MILLIS) {
+            endPeriod(underWay, readsWait && underWay >= replies, nowMillis);
+            beginPeriod(nowMillis);
+        }
     }
 
-    private void endPeriod(double rate, int underWay, long nowMillis) {
-        if (rateBefore >= 0 && rate <= rateBefore * GAIN_MIN) {
-            rateBefore = -1;
+    private void beginPeriod(long nowMillis) {
+        periodStartMillis = nowMillis;
+        periodBytes = 0;
+        replyMillis = 0;
+    }
+
+    /**
+     * @param limits whether more replies would be under way if the search allowed that
+     */
+    private void endPeriod(int underWay, boolean limits, long nowMillis) {
+        double rate = (double) periodBytes / (double) (nowMillis - periodStartMillis);
+        double pace = (double) periodBytes / (double) Math.max(PERIOD_MILLIS, replyMillis);
+        double before = rateBefore;
+        rateBefore = -1;
+        bestPace = Math.max(bestPace, pace);
+        if (pace < bestPace * PACE_MIN) {
+            replies = Math.min(replies, underWay) * 2 / 3;
+        } else if (limits && before >= 0 && rate <= before * GAIN_MIN) {
             replies = repliesBefore * 2 / 3;
             nextTrialMillis = nowMillis + 3 * PERIOD_MILLIS;
-        } else if (rateBefore >= 0
-                || (nowMillis >= nextTrialMillis && hasDrained(underWay, nowMillis))) {
+        } else if (limits && (before >= 0 || hasDrained(underWay, nowMillis))) {
             rateBefore = rate;
             repliesBefore = underWay;
             replies = underWay + underWay / 2 + 1;
@@ -66,6 +96,7 @@ final class ThroughputSearch {
 
     /** The replies of a failed trial must have ended. Otherwise the trials would add up. */
     private boolean hasDrained(int underWay, long nowMillis) {
-        return underWay <= repliesBefore || nowMillis - nextTrialMillis > REMEMBERED_MILLIS;
+        long millis = nowMillis - nextTrialMillis;
+        return millis > REMEMBERED_MILLIS || (millis >= 0 && underWay <= repliesBefore);
     }
 }

@@ -58,6 +58,10 @@ final class Turn {
         return false;
     }
 
+    boolean isWaiting() {
+        return waits.has(WaitReason.TURN);
+    }
+
     /** The other connections have had their turn. */
     void endWait() {
         waits.end(WaitReason.TURN);

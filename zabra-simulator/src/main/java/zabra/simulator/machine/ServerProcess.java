@@ -155,7 +155,7 @@ final class ServerProcess {
                                 settings.member());
         peer = peer(settings, ensemble, journal, saving);
         if (options.tuning().shortRepliesWait()) {
-            peer.connections().longReplies().shrink(80, 40);
+            peer.connections().longReplies().resize(80, 40);
         }
         processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
