@@ -136,7 +136,7 @@ final class LongReplies {
                         pace.measure(
                                 output.delivery(),
                                 admitted || output.bytes() > 0 || connection.flow().inFlight() > 0,
-                                admitted || (output.bytes() > 0 && !output.isBlocked()),
+                                output.bytes() > 0 && !output.isBlocked(),
                                 lane.nowMillis());
             }
             if (pace.isOver(lane.nowMillis())) {

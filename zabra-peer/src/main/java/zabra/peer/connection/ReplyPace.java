@@ -129,9 +129,11 @@ final class ReplyPace {
         if (nowMillis - beganMillis < 2L * fastMillis) {
             return spareBytes;
         }
-        long lateBytes =
-                Math.clamp(replyBytes - bytesIn(timeoutMillis / LATE_DIVISOR), 0, lateBytesMax);
-        // A client on a slow link of its own takes only what it uses of the server's link.
-        return -(waitsForServer ? lateBytes : Math.min(lateBytes, bytesIn(SECOND_MILLIS)));
+        long lateBytes = Math.max(0, replyBytes - bytesIn(timeoutMillis / LATE_DIVISOR));
+        if (waitsForServer) {
+            return -lateBytes;
+        }
+        // The client may have a slow link of its own, so it takes only what it uses of the server's.
+        return -Math.min(Math.min(lateBytes, lateBytesMax), bytesIn(SECOND_MILLIS));
     }
 }
