@@ -25,7 +25,10 @@ public final class DiskStats {
 
     private volatile Runnable afterChange = () -> {};
 
-    /** Sets what runs after a sync of the log, a snapshot and a purge. It must not wait. */
+    /**
+     * Sets the action that runs after a snapshot and after a purge. The action must not wait. A
+     * sync does not run the action, because the log is preallocated and its size rarely changes.
+     */
     public void whenFilesChange(Runnable action) {
         afterChange = action;
     }
@@ -103,7 +106,6 @@ public final class DiskStats {
         flushed.add(nanos / 1000);
         batches.add(txns);
         loggedTxns.add(txns);
-        filesChanged();
     }
 
     /** How long the last sync took; -1 before the first. */

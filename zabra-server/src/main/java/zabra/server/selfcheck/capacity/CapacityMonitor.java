@@ -53,7 +53,7 @@ public final class CapacityMonitor implements AutoCloseable {
         return clients;
     }
 
-    /** Also renews these listings, because other programs may change the files. */
+    /** Also renews these listings, because the log grows and other programs may change files. */
     public void start(DataFiles files) {
         timer.start(
                 DISK_PAUSE,
