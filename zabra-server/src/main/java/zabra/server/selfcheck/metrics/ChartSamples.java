@@ -1,10 +1,11 @@
 package zabra.server.selfcheck.metrics;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Queue;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.port.Clock;
 import zabra.peer.stats.Distribution;
@@ -26,7 +27,7 @@ public final class ChartSamples implements AutoCloseable {
     private final Distribution writes;
     private final Clock clock;
     private final PeriodicTask timer = new PeriodicTask("zabra-charts");
-    private volatile List<Map<String, Number>> samples = List.of();
+    private final Queue<Map<String, Number>> samples = new ArrayDeque<>();
 
     /** Null before the first sample, and after a time without a quorum. */
     private Totals last;
@@ -49,8 +50,15 @@ public final class ChartSamples implements AutoCloseable {
         timer.close();
     }
 
-    public List<Map<String, Number>> all() {
-        return samples;
+    public synchronized List<Map<String, Number>> all() {
+        return List.copyOf(samples);
+    }
+
+    private synchronized void add(Map<String, Number> sample) {
+        if (samples.size() == SAMPLES_MAX) {
+            samples.remove();
+        }
+        samples.add(sample);
     }
 
     /** Adds a sample. It has no value for what was not measured. */
@@ -75,11 +83,7 @@ public final class ChartSamples implements AutoCloseable {
             }
         }
         last = now;
-        samples =
-                Stream.concat(
-                                samples.stream().skip(samples.size() < SAMPLES_MAX ? 0 : 1),
-                                Stream.of(sample))
-                        .toList();
+        add(sample);
     }
 
     private Totals totals() {

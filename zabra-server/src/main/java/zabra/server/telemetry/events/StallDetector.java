@@ -2,6 +2,7 @@ package zabra.server.telemetry.events;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -14,6 +15,10 @@ import zabra.peer.port.Clock;
 final class StallDetector {
     /** The longest normal gap between ticks, which are due every second. */
     private static final long NORMAL_MILLIS = 3_000;
+
+    /** The JDK searches all its beans for this list, which is too slow for each tick. */
+    private static final List<GarbageCollectorMXBean> COLLECTORS =
+            ManagementFactory.getGarbageCollectorMXBeans();
 
     private final Clock clock;
     private final LongSupplier collectionMillis;
@@ -32,9 +37,11 @@ final class StallDetector {
 
     /** For all collectors of this process. */
     static long collectionMillis() {
-        return ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-                .sum();
+        long millis = 0;
+        for (GarbageCollectorMXBean collector : COLLECTORS) {
+            millis += collector.getCollectionTime();
+        }
+        return millis;
     }
 
     /** Call it once a second. Returns a warning if the call is very late. */
