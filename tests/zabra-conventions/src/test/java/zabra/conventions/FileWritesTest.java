@@ -79,7 +79,7 @@ final class FileWritesTest {
     void nothingElseWritesFiles() {
         assertThat(
                         outside(MAY_RENAME)
-                                .filter(type -> !MAY_WRITE.contains(outerName(type)))
+                                .filter(type -> !MAY_WRITE.contains(Zabra.outerName(type)))
                                 .flatMap(type -> Bans.violations(type, WRITES)))
                 .isEmpty();
     }
@@ -92,10 +92,6 @@ final class FileWritesTest {
     }
 
     private static Stream<JavaClass> outside(Set<String> names) {
-        return Zabra.classes().stream().filter(type -> !names.contains(outerName(type)));
-    }
-
-    private static String outerName(JavaClass type) {
-        return type.getName().replaceFirst("\\$.*", "");
+        return Zabra.classes().stream().filter(type -> !names.contains(Zabra.outerName(type)));
     }
 }

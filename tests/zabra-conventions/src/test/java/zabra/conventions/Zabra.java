@@ -41,4 +41,9 @@ final class Zabra {
         String[] parts = type.getPackageName().split("\\.", 3);
         return parts.length > 1 ? parts[1] : "";
     }
+
+    /** The name of the top-level class that is or contains this class. */
+    static String outerName(JavaClass type) {
+        return type.getName().replaceFirst("\\$.*", "");
+    }
 }

@@ -33,6 +33,7 @@ public final class PeriodicTask implements AutoCloseable {
     /** Runs the task after each pause, until {@link #close}. It does nothing after that. */
     public synchronized void start(Duration pause, Runnable task) {
         if (!timer.isShutdown()) {
+            LOG.debug("The periodic task {} pauses for {} ms between runs", name, pause.toMillis());
             timer.scheduleWithFixedDelay(
                     () -> run(task), pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
         }
