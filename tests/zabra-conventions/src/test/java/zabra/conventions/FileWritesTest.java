@@ -42,9 +42,15 @@ final class FileWritesTest {
                                                             + "\\.<init>\\(java\\.(lang\\.String"
                                                             + "|io\\.File)\\b.*")));
 
-    /** The function itself, and the disk of the log and the snapshots, which have own steps. */
+    /**
+     * The function itself, and the disk of the log and the snapshots, which have own steps. A
+     * socket has no content that a crash could lose.
+     */
     private static final Set<String> MAY_RENAME =
-            Set.of("zabra.storage.DurableFiles", "zabra.storage.FileSystemDisk");
+            Set.of(
+                    "zabra.storage.DurableFiles",
+                    "zabra.storage.FileSystemDisk",
+                    "zabra.network.client.LocalSocket");
 
     /** These classes replace nothing that a server or a later command needs. */
     private static final Set<String> MAY_WRITE =

@@ -133,7 +133,8 @@ final class ReplyPace {
         if (waitsForServer) {
             return -lateBytes;
         }
-        // The client may have a slow link of its own, so it takes only what it uses of the server's.
+        // The client may have a slow link of its own, so it takes only what it uses of the
+        // server's.
         return -Math.min(Math.min(lateBytes, lateBytesMax), bytesIn(SECOND_MILLIS));
     }
 }

@@ -64,8 +64,8 @@ public final class PortHolder {
     }
 
     private static boolean hasFileOf(int user, Path directory) throws IOException {
-        try (Stream<Path> files = Stream.concat(Stream.of(directory), Files.list(directory))) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : Stream.concat(Stream.of(directory), files).toList()) {
                 if (Processes.owner(file) == user) {
                     return true;
                 }

@@ -24,16 +24,18 @@ public final class DiskStats {
     private final DamageStats damage = new DamageStats();
 
     private volatile Runnable afterChange = () -> {};
+    private volatile boolean mayHaveNewLog = true;
 
     /**
-     * Sets the action that runs after a snapshot and after a purge. The action must not wait. A
-     * sync does not run the action, because the log is preallocated and its size rarely changes.
+     * Sets the action that runs after a snapshot, a purge, and the first sync of a new log. The
+     * action must not wait. Other syncs rarely change a size, because the log is preallocated.
      */
     public void whenFilesChange(Runnable action) {
         afterChange = action;
     }
 
     void filesChanged() {
+        mayHaveNewLog = true;
         afterChange.run();
     }
 
@@ -106,6 +108,10 @@ public final class DiskStats {
         flushed.add(nanos / 1000);
         batches.add(txns);
         loggedTxns.add(txns);
+        if (mayHaveNewLog) {
+            mayHaveNewLog = false;
+            afterChange.run();
+        }
     }
 
     /** How long the last sync took; -1 before the first. */
