@@ -154,9 +154,6 @@ final class ServerProcess {
                                 tampering.port(place.sid(), connections.port()),
                                 settings.member());
         peer = peer(settings, ensemble, journal, saving);
-        if (options.tuning().shortRepliesWait()) {
-            peer.connections().longReplies().resize(80, 40);
-        }
         processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
         if (alone) {
@@ -262,15 +259,20 @@ final class ServerProcess {
             Journal journal,
             SimulatedSnapshots saving) {
         var digests = new DigestAuthProvider("SHA1", Permissions.SUPER_DIGEST);
-        return new Peer(
-                tree,
-                new TreeLock(),
-                new Acls(List.of(new IpAuthProvider(), digests), false),
-                settings.peer(),
-                settings.prepare(),
-                (int) machine.place().sid(),
-                ensemble,
-                new PeerPorts(processor, journal, saving, dice, new Events()));
+        Peer made =
+                new Peer(
+                        tree,
+                        new TreeLock(),
+                        new Acls(List.of(new IpAuthProvider(), digests), false),
+                        settings.peer(),
+                        settings.prepare(),
+                        (int) machine.place().sid(),
+                        ensemble,
+                        new PeerPorts(processor, journal, saving, dice, new Events()));
+        if (machine.options().tuning().shortRepliesWait()) {
+            made.connections().longReplies().resize(80, 40);
+        }
+        return made;
     }
 
     /** As a real server applies a reload. */

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import zabra.network.tls.CertificateUse;
 import zabra.network.tls.PemFile;
 import zabra.storage.DurableFiles;
@@ -52,7 +53,7 @@ final class PemFiles {
                 .orElseThrow(() -> new InvalidKeyException(file + " has no EC key"));
     }
 
-    private static PemFile read(Path file, char[] password)
+    private static PemFile read(Path file, char @Nullable [] password)
             throws IOException, GeneralSecurityException {
         return PemFile.read(EditedLines.text(file).getBytes(UTF_8), password);
     }
