@@ -70,6 +70,8 @@ final class VariedSettingsTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             for (Machine machine : new Simulation(SimulationOptions.of(seed)).machines()) {
                 collect(machine.settings());
+                VALUES.computeIfAbsent("Tuning.shortRepliesWait", _ -> new HashSet<>())
+                        .add(machine.options().tuning().shortRepliesWait());
             }
         }
     }

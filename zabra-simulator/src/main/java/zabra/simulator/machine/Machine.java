@@ -135,7 +135,7 @@ public final class Machine {
         return dice;
     }
 
-    MachineOptions options() {
+    public MachineOptions options() {
         return options;
     }
 

@@ -113,12 +113,13 @@ public record Tuning(
                         Math.min(timers.initLimit, Timers.USUAL.initLimit),
                         Math.min(timers.syncLimit, Timers.USUAL.syncLimit),
                         timers.electionWaitMillis);
-        return new Tuning(shorter, connections, transfers, writes, votersMin, live, false);
+        return new Tuning(
+                shorter, connections, transfers, writes, votersMin, live, shortRepliesWait);
     }
 
     /** A single voter gives no leases. */
     Tuning withTwoVoters() {
-        return new Tuning(timers, connections, transfers, writes, 2, live, false);
+        return new Tuning(timers, connections, transfers, writes, 2, live, shortRepliesWait);
     }
 
     NetworkOptions network(int tickMillis) {
