@@ -155,7 +155,7 @@ final class LongRepliesTest {
         List<Reader> crowd = link.connect(200);
         for (Reader each : crowd) {
             each.rate = rate;
-            each.repeats = true;
+            each.repeats = "/large";
         }
         ask(crowd);
         assertThat(await(crowd)).isLessThan(BYTES / rate + 4_000);
@@ -169,13 +169,52 @@ final class LongRepliesTest {
     void aSlowLinkIsProtectedAlsoWhileOneClientIsFast() {
         start(4, RATE, BYTES);
         Reader busy = link.connect(1).getFirst();
-        busy.repeats = true;
+        busy.repeats = "/large";
         busy.ask(1, "/large");
         link.pass(1_000);
         List<Reader> crowd = link.connect(200);
         ask(crowd);
         assertThat(await(crowd)).isLessThan(13_000);
         assertThat(crowd).allMatch(each -> each.longestSilenceMillis < TIMEOUT_MILLIS / 2);
+    }
+
+    @Test
+    void aLongReplyThatHasArrivedTakesNoRoomWhileShorterOnesFollow() {
+        start(1, 125_000, BYTES);
+        writer.create(2, "/medium", "x".repeat(40_000));
+        server.sync();
+        List<Reader> busy = link.connect(2);
+        for (Reader each : busy) {
+            each.rate = 300;
+            each.repeats = "/medium";
+        }
+        ask(busy);
+        busy.forEach(each -> each.ask(2, "/medium"));
+        link.pass(10_000);
+        for (int round = 0; round < 2; round++) {
+            List<Reader> crowd = link.connect(20);
+            ask(crowd);
+            assertThat(await(crowd)).isLessThan(500);
+            link.pass(3_000);
+        }
+    }
+
+    @Test
+    void pingRepliesHaveNoZxidAndWaitForTheLease() {
+        start(1, 3_750, BYTES);
+        List<Reader> crowd = link.connect(100);
+        Reader client = crowd.get(70);
+        ask(crowd);
+        server.peer.lease().renew(server.millis);
+        link.pass(TIMEOUT_MILLIS / 3 + 50);
+        int pings = client.pings;
+        assertThat(pings).isPositive();
+        link.pass(TIMEOUT_MILLIS / 3);
+        assertThat(client.pings).isEqualTo(pings);
+        server.peer.lease().renew(server.millis);
+        link.pass(50);
+        assertThat(client.pings).isGreaterThan(pings);
+        assertThat(client.pingZxid).isZero();
     }
 
     @Test

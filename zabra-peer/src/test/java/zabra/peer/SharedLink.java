@@ -43,8 +43,14 @@ final class SharedLink {
         /** Whether it is slow because it does not read, and not because of its link. */
         boolean refuses;
 
-        /** It asks again after each reply. */
-        boolean repeats;
+        /** The path that the client reads after each reply; null if the client stops. */
+        String repeats;
+
+        /** Whether {@link #delivery} throws an exception. */
+        boolean broken;
+
+        /** The highest zxid of its ping replies. */
+        long pingZxid;
 
         int pings;
         long servedMillis = Long.MAX_VALUE;
@@ -60,6 +66,11 @@ final class SharedLink {
             take(
                     PeerHarness.frame(
                             xid, OpCode.GET_DATA, out -> out.writeString(path).writeBoolean(true)));
+        }
+
+        /** Adds a persistent watch. */
+        void watchAlways(String path) {
+            take(PeerHarness.frame(1, OpCode.ADD_WATCH, out -> out.writeString(path).writeInt(0)));
         }
 
         private void take(byte[] bytes) {
@@ -78,8 +89,8 @@ final class SharedLink {
                 } else {
                     xids.add(xid);
                     servedMillis = server.millis;
-                    if (repeats) {
-                        ask(1, "/large");
+                    if (repeats != null) {
+                        ask(1, repeats);
                     }
                 }
             }
@@ -95,9 +106,13 @@ final class SharedLink {
         public void send(byte[] bytes, int offset, int length) {
             while (frameEnd < written + length) {
                 JuteReader in =
-                        new JuteReader().wrap(bytes, offset + (int) (frameEnd - written), 8);
+                        new JuteReader().wrap(bytes, offset + (int) (frameEnd - written), 16);
                 frameEnd += Integer.BYTES + in.readInt();
-                frames.add(new Frame(in.readInt(), frameEnd));
+                int xid = in.readInt();
+                frames.add(new Frame(xid, frameEnd));
+                if (xid == RequestHeader.PING_XID) {
+                    pingZxid = Math.max(pingZxid, in.readLong());
+                }
             }
             written += length;
         }
@@ -114,6 +129,9 @@ final class SharedLink {
 
         @Override
         public Optional<Delivery> delivery() {
+            if (broken) {
+                throw new IllegalStateException("a broken socket");
+            }
             Delivery.State slow = refuses ? Delivery.State.REFUSED : Delivery.State.UNDER_WAY;
             return Optional.of(
                     new Delivery(confirmed, confirmed == accepted ? Delivery.State.DONE : slow));

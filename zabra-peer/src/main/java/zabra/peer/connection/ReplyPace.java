@@ -32,6 +32,9 @@ final class ReplyPace {
     /** The longest reply that is under way. */
     private long replyBytes;
 
+    /** The bytes that the client must still get until it has that reply. */
+    private long longestOwedBytes;
+
     private long owedBytes;
     private long confirmedBytes;
     private double recentBytes;
@@ -60,8 +63,12 @@ final class ReplyPace {
             replyBytes = 0;
             measuredMillis = nowMillis;
         }
-        replyBytes = Math.max(replyBytes, bytes);
         owedBytes += bytes;
+        // A busy client is never done, so a reply that has arrived must stop counting here.
+        if (bytes >= replyBytes || longestOwedBytes <= 0) {
+            replyBytes = bytes;
+            longestOwedBytes = owedBytes;
+        }
         beganMillis = nowMillis;
     }
 
@@ -80,6 +87,7 @@ final class ReplyPace {
         measuredMillis = nowMillis;
         boolean idle = delivery.state() == Delivery.State.DONE && !moreToCome;
         owedBytes = idle ? 0 : Math.max(0, owedBytes - bytes);
+        longestOwedBytes -= bytes;
         refused = delivery.state() == Delivery.State.REFUSED;
         refusedMillis += refused ? millis : 0;
         waitsForServer = hasUnoffered;
