@@ -199,6 +199,23 @@ final class LongRepliesTest {
         }
     }
 
+    /** The first client is measured, the third gets the next turn, and the last one waits. */
+    @ParameterizedTest
+    @CsvSource({"0", "2", "70"})
+    void anErrorInOneConnectionEndsOnlyThatConnection(int index) {
+        start(1, RATE, BYTES);
+        List<Reader> crowd = link.connect(100);
+        ask(crowd);
+        Reader broken = crowd.remove(index);
+        broken.broken = true;
+        assertThat(await(crowd)).isLessThan(6_000);
+        assertThat(broken.connection.isOpen()).isFalse();
+        link.pass(2_000);
+        List<Reader> later = link.connect(3);
+        ask(later);
+        assertThat(later.stream().map(LongRepliesTest::waits)).containsExactly(false, false, true);
+    }
+
     @Test
     void pingRepliesHaveNoZxidAndWaitForTheLease() {
         start(1, 3_750, BYTES);

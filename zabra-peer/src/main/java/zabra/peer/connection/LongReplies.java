@@ -3,6 +3,7 @@ package zabra.peer.connection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * One lane's part of the {@link LongReplyQueue}. It measures the long replies that are under way,
@@ -64,11 +65,12 @@ final class LongReplies {
             connection.waits.begin(WaitReason.LONG_REPLIES);
             connection.flow().pauseWithoutReplyRoom();
             nextPingMillis = lane.nowMillis();
+            Runnable onTurn = () -> run(ticket -> ticket.endWait(replyBytes));
             entry =
                     new LongReplyQueue.Entry(
                             replyBytes,
                             lane.nowMillis(),
-                            () -> scheduler.mailbox().execute(() -> endWait(replyBytes)));
+                            () -> scheduler.mailbox().execute(onTurn));
             waiting.add(this);
             keepSoon();
             queue.add(entry);
@@ -165,11 +167,18 @@ final class LongReplies {
                 queue.remove(entry);
                 waiting.remove(this);
             }
-            if (pace != null) {
-                pace = null;
-                measured.remove(this);
-                noteChange();
-                publish();
+            pace = null;
+            measured.remove(this);
+            noteChange();
+            publish();
+        }
+
+        /** Runs a task of the lane for this connection. An error closes only this connection. */
+        private void run(Consumer<Ticket> task) {
+            try {
+                task.accept(this);
+            } catch (RuntimeException | Error e) {
+                connection.fail(e);
             }
         }
     }
@@ -212,7 +221,7 @@ final class LongReplies {
 
     private void measureAll() {
         measuresLater = false;
-        List.copyOf(measured).forEach(Ticket::measure);
+        List.copyOf(measured).forEach(ticket -> ticket.run(Ticket::measure));
         publish();
         if (!measured.isEmpty()) {
             measureAfter(queue.hasWaiters() ? URGENT_MILLIS : CALM_MILLIS);
@@ -228,7 +237,7 @@ final class LongReplies {
 
     private void keepAll() {
         keepsLater = false;
-        List.copyOf(waiting).forEach(Ticket::keepClient);
+        List.copyOf(waiting).forEach(ticket -> ticket.run(Ticket::keepClient));
         if (!waiting.isEmpty()) {
             keepSoon();
         }
