@@ -247,4 +247,22 @@ final class LongRepliesTest {
         assertThat(gone.connection.isOpen()).isFalse();
         assertThat(waits(crowd.get(139))).isTrue();
     }
+
+    @Test
+    void eventsDoNotRenewTheSessionOfAMachineThatIsGone() {
+        start(1, 3_750, BYTES);
+        List<Reader> crowd = link.connect(200);
+        List<Reader> watchers = crowd.subList(139, 141);
+        watchers.forEach(each -> each.watchAlways("/"));
+        link.pass(50);
+        Reader gone = watchers.getLast();
+        gone.rate = 0;
+        ask(crowd);
+        for (int millis = 0; millis <= TIMEOUT_MILLIS; millis += 500) {
+            writer.setData(2, "/", "x");
+            link.pass(500);
+        }
+        assertThat(gone.connection.isOpen()).isFalse();
+        assertThat(waits(watchers.getFirst())).isTrue();
+    }
 }

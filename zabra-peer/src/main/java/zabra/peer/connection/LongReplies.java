@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import zabra.peer.load.EndedSessions;
 
 /**
  * One lane's part of the {@link LongReplyQueue}. It measures the long replies that are under way,
@@ -32,6 +33,11 @@ final class LongReplies {
         private LongReplyQueue.Entry entry;
 
         private long nextPingMillis;
+
+        /** How many bytes the machine of the waiting client has confirmed, and when it last did. */
+        private long confirmedBytes;
+
+        private long confirmedMillis;
 
         /** Null unless the connection is measured. */
         private ReplyPace pace;
@@ -65,6 +71,7 @@ final class LongReplies {
             connection.waits.begin(WaitReason.LONG_REPLIES);
             connection.flow().pauseWithoutReplyRoom();
             nextPingMillis = lane.nowMillis();
+            confirmedMillis = lane.nowMillis();
             Runnable onTurn = () -> run(ticket -> ticket.endWait(replyBytes));
             entry =
                     new LongReplyQueue.Entry(
@@ -150,14 +157,36 @@ final class LongReplies {
 
         /**
          * Sends a ping reply, because the server reads no pings of this client. Output renews the
-         * session, so a machine that has not confirmed the earlier output gets none.
+         * session, so a machine that has not confirmed the earlier output gets no ping reply.
          */
         private void keepClient() {
-            if (lane.nowMillis() >= nextPingMillis && connection.output.isDelivered()) {
+            if (lane.nowMillis() < nextPingMillis) {
+                return;
+            }
+            if (connection.output.isDelivered()) {
+                confirmedMillis = lane.nowMillis();
                 nextPingMillis =
                         lane.nowMillis() + connection.session().timeoutMillis() / PINGS_PER_TIMEOUT;
                 connection.sender.replyToUnreadPing();
                 connection.sender.takeLaneBuffer();
+            } else {
+                closeIfSilent();
+            }
+        }
+
+        /**
+         * Closes the connection if the client's machine has confirmed nothing for a session
+         * timeout. Otherwise watch events would renew the session of a dead client until its turn.
+         */
+        private void closeIfSilent() {
+            long bytes = connection.output.delivery().confirmedBytes();
+            if (bytes != confirmedBytes) {
+                confirmedBytes = bytes;
+                confirmedMillis = lane.nowMillis();
+            } else if (lane.nowMillis() - confirmedMillis > connection.session().timeoutMillis()) {
+                connection.load.ended(
+                        EndedSessions.Reason.EXPIRED, "it received nothing while its read waited");
+                connection.close(CloseReason.ABORTED);
             }
         }
 
