@@ -19,7 +19,7 @@ final class TcpInfo {
     private static final int ACKED_BYTES = 120;
     private static final int UNSENT_BYTES = 144;
 
-    /** It stays 0 before Linux 5.4. */
+    /** The client's receive window. Linux before 5.4 leaves this field 0. */
     private static final int WINDOW_BYTES = 228;
 
     private TcpInfo() {}

@@ -213,7 +213,10 @@ public final class FlowControl {
         transport.setReading(false);
     }
 
-    /** Pauses for long. Other connections get the memory that was reserved for the reply. */
+    /**
+     * Pauses, and releases the memory that was reserved for the reply, because the pause may be
+     * long.
+     */
     void pauseWithoutReplyRoom() {
         replyRoom.release();
         pause();

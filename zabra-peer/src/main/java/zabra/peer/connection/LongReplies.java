@@ -8,19 +8,23 @@ import zabra.peer.load.EndedSessions;
 
 /**
  * One lane's part of the {@link LongReplyQueue}. It measures the long replies that are under way,
- * and keeps the clients that wait. Its timers run only while there are such connections. Lane
- * thread only.
+ * and sends ping replies to the clients that wait. Its timers run only while there are such
+ * connections. Lane thread only.
  */
 final class LongReplies {
-    /** The pauses between two measurements: while reads wait, and otherwise. */
+    /** The pause between two measurements while reads wait. */
     private static final int URGENT_MILLIS = 5;
 
+    /** The pause between two measurements while no read waits. */
     private static final int CALM_MILLIS = 25;
 
-    /** So many measurements add a millisecond to the pause, because each is a system call. */
+    /**
+     * The pause grows by a millisecond for this many measurements, because each is a system call.
+     */
     private static final int MEASUREMENTS_PER_MILLI = 8;
 
-    private static final int KEEP_MILLIS = 100;
+    /** The pause between two checks of the clients that wait. */
+    private static final int PING_CHECK_MILLIS = 100;
 
     /** A client that waits gets so many ping replies in one session timeout. */
     private static final int PINGS_PER_TIMEOUT = 8;
@@ -79,7 +83,7 @@ final class LongReplies {
                             lane.nowMillis(),
                             () -> scheduler.mailbox().execute(onTurn));
             waiting.add(this);
-            keepSoon();
+            pingSoon();
             queue.add(entry);
             return false;
         }
@@ -104,7 +108,10 @@ final class LongReplies {
             connection.resumeSoon();
         }
 
-        /** A request was answered or passed on. */
+        /**
+         * Begins to measure the reply of a request that was answered or passed on, if that reply is
+         * long.
+         */
         void replied(long replyBytes) {
             if (admitted) {
                 admitted = false;
@@ -128,7 +135,9 @@ final class LongReplies {
             measureAfter(URGENT_MILLIS);
         }
 
-        /** Adds the change of this connection to what the lane will tell the queue. */
+        /**
+         * Notes how the room and the replies of this connection have changed, for {@link #publish}.
+         */
         private void noteChange() {
             long room = pace == null ? 0 : pace.room(lane.nowMillis());
             int replies = pace != null && pace.isUnderWay() ? 1 : 0;
@@ -159,7 +168,7 @@ final class LongReplies {
          * Sends a ping reply, because the server reads no pings of this client. Output renews the
          * session, so a machine that has not confirmed the earlier output gets no ping reply.
          */
-        private void keepClient() {
+        private void pingIfDue() {
             if (lane.nowMillis() < nextPingMillis) {
                 return;
             }
@@ -190,7 +199,9 @@ final class LongReplies {
             }
         }
 
-        /** The connection takes no more requests. */
+        /**
+         * Leaves the queue and gives the room back, because the connection takes no more requests.
+         */
         void release() {
             if (entry != null) {
                 queue.remove(entry);
@@ -218,9 +229,9 @@ final class LongReplies {
     private final Set<Ticket> waiting = new LinkedHashSet<>();
     private final Set<Ticket> measured = new LinkedHashSet<>();
     private boolean measuresLater;
-    private boolean keepsLater;
+    private boolean pingsLater;
 
-    // See LongReplyQueue#change.
+    // The changes that the lane has not yet passed to LongReplyQueue#change.
     private long moreRoom;
     private int moreReplies;
     private long deliveredBytes;
@@ -257,18 +268,18 @@ final class LongReplies {
         }
     }
 
-    private void keepSoon() {
-        if (!keepsLater) {
-            keepsLater = true;
-            scheduler.schedule(this::keepAll, KEEP_MILLIS);
+    private void pingSoon() {
+        if (!pingsLater) {
+            pingsLater = true;
+            scheduler.schedule(this::pingAll, PING_CHECK_MILLIS);
         }
     }
 
-    private void keepAll() {
-        keepsLater = false;
-        List.copyOf(waiting).forEach(ticket -> ticket.run(Ticket::keepClient));
+    private void pingAll() {
+        pingsLater = false;
+        List.copyOf(waiting).forEach(ticket -> ticket.run(Ticket::pingIfDue));
         if (!waiting.isEmpty()) {
-            keepSoon();
+            pingSoon();
         }
     }
 }

@@ -16,13 +16,13 @@ public final class LongReplyQueue {
     /** Shorter replies never wait. */
     private static final int LONG_BYTES = 32 << 10;
 
-    /** The room while no long reply is under way. */
+    /** The bytes of long replies that may begin while no long reply is under way. */
     private static final long BASE_BYTES = 1 << 20;
 
     /** The newest read gets one of so many turns, so that it need not wait for a whole crowd. */
     private static final int TURNS = 4;
 
-    /** A shorter wait is no crowd. */
+    /** A read that waits for less than this does not count as part of a crowd. */
     private static final long CROWD_MILLIS = 1_000;
 
     private static final long REMEMBERED_MILLIS = 60_000;
@@ -80,7 +80,7 @@ public final class LongReplyQueue {
         return replyBytes > longBytes;
     }
 
-    /** See {@link ReplyPace#ReplyPace}. */
+    /** The most room that the late reply of a slow client takes. */
     long lateBytesMax() {
         return baseBytes / 4;
     }
@@ -103,7 +103,7 @@ public final class LongReplyQueue {
         change(0, 0, 0);
     }
 
-    /** The read's connection has ended. It does nothing if the read has had its turn. */
+    /** Removes a read whose connection has ended, unless the read has had its turn. */
     synchronized void remove(Entry entry) {
         if (waiting.remove(entry)) {
             count(entry, 1);
@@ -112,7 +112,7 @@ public final class LongReplyQueue {
     }
 
     /**
-     * Takes what a lane has seen, and admits the reads that fit.
+     * Adds the measurements of a lane, and admits the reads that fit.
      *
      * @param moreRoom the change of the room
      * @param moreReplies the change of the number of connections with a long reply under way

@@ -8,10 +8,16 @@ import zabra.peer.port.Delivery;
  * shows the opposite, unless its own client is the cause. Lane thread only.
  */
 final class ReplyPace {
-    /** A reply that takes less than this is fast. Many replies at once would lose more packets. */
+    /**
+     * A reply that takes less than this is fast. A higher value would let more replies begin at
+     * once, and more packets would be lost.
+     */
     private static final int FAST_MILLIS_MAX = 250;
 
-    /** A fast reply makes room for at most so many others, whose clients may have other links. */
+    /**
+     * A fast reply makes room for at most this many others, because their clients may have slower
+     * links.
+     */
     private static final int FOLLOWERS_MAX = 4;
 
     /** A reply is late if it takes more than this part of the session timeout. */
@@ -103,7 +109,10 @@ final class ReplyPace {
         return !isDone() && !refused;
     }
 
-    /** Whether these replies say nothing more about the link and the CPU. */
+    /**
+     * Whether the measuring can end, because these replies no longer show the load of the link and
+     * the CPU.
+     */
     boolean isOver(long nowMillis) {
         return isDone()
                 ? nowMillis - measuredMillis >= fastMillis
@@ -141,8 +150,8 @@ final class ReplyPace {
         if (waitsForServer) {
             return -lateBytes;
         }
-        // The client may have a slow link of its own, so it takes only what it uses of the
-        // server's.
+        // The client may have a slow link of its own, so the reply takes only as much room as
+        // the client gets in a second.
         return -Math.min(Math.min(lateBytes, lateBytesMax), bytesIn(SECOND_MILLIS));
     }
 }

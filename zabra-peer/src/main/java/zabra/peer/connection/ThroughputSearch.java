@@ -8,13 +8,16 @@ package zabra.peer.connection;
 final class ThroughputSearch {
     private static final int PERIOD_MILLIS = 300;
 
-    /** A trial adds half of the replies, and succeeds if the throughput grows by this factor. */
+    /**
+     * A trial allows half as many replies again, and succeeds if the throughput grows by this
+     * factor.
+     */
     private static final double GAIN_MIN = 1.2;
 
     /**
-     * The search pauses while a reply gets less than this part of its best rate. A gain is then
-     * taken from other senders on the same link, such as the other servers, and these would try the
-     * same.
+     * The search pauses while a reply gets less than this part of its best rate. More replies would
+     * then only take bandwidth from other senders on the same link, such as the other servers, and
+     * those senders would answer with more replies, too.
      */
     private static final double PACE_MIN = 0.7;
 
@@ -94,7 +97,10 @@ final class ThroughputSearch {
         }
     }
 
-    /** The replies of a failed trial must have ended. Otherwise the trials would add up. */
+    /**
+     * Whether the replies of a failed trial have ended. The next trial waits for that, so that the
+     * trials do not add up.
+     */
     private boolean hasDrained(int underWay, long nowMillis) {
         long millis = nowMillis - nextTrialMillis;
         return millis > REMEMBERED_MILLIS || (millis >= 0 && underWay <= repliesBefore);

@@ -1,7 +1,7 @@
 package zabra.peer.port;
 
 /**
- * How far the output of a socket has come.
+ * How much of a socket's output has reached the client's machine.
  *
  * @param confirmedBytes grows by each byte that reaches the client's machine
  */

@@ -7,7 +7,10 @@ import zabra.peer.connection.LongReplyQueue;
 
 /** Tells the operator that long replies have waited. */
 final class ReadCrowd {
-    /** Some clients end for reasons of their own, so a warning needs more than one in so many. */
+    /**
+     * A warning needs more than a tenth of the clients to leave, because some leave for reasons of
+     * their own.
+     */
     private static final int LEFT_DIVISOR = 10;
 
     private ReadCrowd() {}
