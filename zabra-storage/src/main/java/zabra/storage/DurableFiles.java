@@ -11,6 +11,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -293,8 +294,13 @@ public final class DurableFiles {
                         file.getParent(),
                         each -> name.matcher(each.getFileName().toString()).matches())) {
             for (Path leftover : leftovers) {
-                if (leftover.toFile().lastModified() < abandoned) {
-                    Files.deleteIfExists(leftover);
+                try {
+                    if (Files.getLastModifiedTime(leftover, LinkOption.NOFOLLOW_LINKS).toMillis()
+                            < abandoned) {
+                        Files.delete(leftover);
+                    }
+                } catch (NoSuchFileException e) {
+                    // Its writer has just renamed the file.
                 }
             }
         }
