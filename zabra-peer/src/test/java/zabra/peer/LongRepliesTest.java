@@ -165,6 +165,36 @@ final class LongRepliesTest {
                 .isGreaterThan(200 * (9_000 * rate / BYTES) * 85 / 100);
     }
 
+    @ParameterizedTest
+    @CsvSource({"100, 250", "30, 125", "12, 125"})
+    void fastClientsAreServedAtOnceBesideSlowOnesThatKeepReading(int count, int rate) {
+        start(4, 1_250_000, BYTES);
+        List<Reader> slow = link.connect(count);
+        List<Reader> fast = link.connect(20);
+        for (Reader each : slow) {
+            each.rate = rate;
+            each.repeats = "/large";
+        }
+        ask(slow);
+        for (int round = 0; round < 20; round++) {
+            fast.forEach(each -> each.xids.clear());
+            ask(fast);
+            assertThat(await(fast)).as("round " + round).isLessThan(round == 0 ? 3_000 : 700);
+            link.pass(1_000);
+        }
+    }
+
+    @Test
+    void aShorterReplyPassesTheCrowd() {
+        start(1, 2_500, BYTES);
+        writer.create(2, "/short", "x".repeat(50_000));
+        List<Reader> crowd = link.connect(61);
+        ask(crowd.subList(0, 30));
+        crowd.get(30).ask(1, "/short");
+        ask(crowd.subList(31, 61));
+        assertThat(await(crowd.subList(30, 31))).isLessThan(200);
+    }
+
     @Test
     void aSlowLinkIsProtectedAlsoWhileOneClientIsFast() {
         start(4, RATE, BYTES);

@@ -191,9 +191,10 @@ public enum FindingKind {
             StopRule.NONE,
             "[long replies have waited](sizing.md#crowds) in the last minute, because many clients"
                 + " read at once. It is a warning only if more than a tenth of those clients have"
-                + " left",
+                + " lost their connections",
             "Find the large znode or list with zabra top. Make it smaller, or change it less often."
-                    + " Or add servers, or give the servers more bandwidth or cores."),
+                + " Or add servers, or give the servers more bandwidth or cores. If clients lose"
+                + " their connections, raise their session timeout."),
     SERVER_ALONE(
             "server-alone",
             Scope.STATUS,

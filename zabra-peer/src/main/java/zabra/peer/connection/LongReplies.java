@@ -23,6 +23,9 @@ final class LongReplies {
      */
     private static final int MEASUREMENTS_PER_MILLI = 8;
 
+    /** A connection is busy if it has had a reply within this time. */
+    private static final int BUSY_MILLIS = 20;
+
     /** The pause between two checks of the clients that wait. */
     private static final int PING_CHECK_MILLIS = 100;
 
@@ -52,24 +55,31 @@ final class LongReplies {
         /** What this connection has added to the queue's number of replies under way. */
         private int underWay;
 
-        /** Whether the next request has had its turn in the queue. */
+        /** Whether the next request has taken its room. */
         private boolean admitted;
+
+        private long repliedMillis = Long.MIN_VALUE / 2;
 
         Ticket(ClientConnection connection) {
             this.connection = connection;
         }
 
-        /** Whether a reply of any length may begin. */
-        boolean hasRoom() {
-            return admitted || queue.hasRoom(roomBytes);
+        /**
+         * Whether a read may run before its length is known. That saves a busy connection a search
+         * in the tree. In a crowd, each lane would begin a reply before any has taken room.
+         */
+        boolean mayRunUnsized() {
+            return lane.nowMillis() - repliedMillis < BUSY_MILLIS && queue.hasRoom(roomBytes);
         }
 
         /** Whether a read with such a reply may run now. Otherwise the connection pauses. */
         boolean admit(long replyBytes) {
-            if (!queue.isLong(replyBytes)
-                    || hasRoom()
-                    || (pace != null && pace.isFastFor(replyBytes))
-                    || isExempt()) {
+            if (admitted || !queue.isLong(replyBytes) || isExempt()) {
+                return true;
+            }
+            if (queue.hasRoom(roomBytes) || (pace != null && pace.isFastFor(replyBytes))) {
+                admitted = true;
+                begin(replyBytes);
                 return true;
             }
             connection.waits.begin(WaitReason.LONG_REPLIES);
@@ -102,6 +112,11 @@ final class LongReplies {
                 publish();
                 return;
             }
+            if (lane.nowMillis() - confirmedMillis >= PING_CHECK_MILLIS
+                    && connection.output.isDelivered()) {
+                // The client's whole patience is then left for the reply.
+                ping();
+            }
             admitted = true;
             begin(replyBytes);
             connection.waits.end(WaitReason.LONG_REPLIES);
@@ -113,6 +128,7 @@ final class LongReplies {
          * long.
          */
         void replied(long replyBytes) {
+            repliedMillis = lane.nowMillis();
             if (admitted) {
                 admitted = false;
             } else if (queue.isLong(replyBytes) && connection.isOpen() && !isExempt()) {
@@ -125,7 +141,6 @@ final class LongReplies {
                 pace =
                         new ReplyPace(
                                 connection.session().timeoutMillis(),
-                                queue.lateBytesMax(),
                                 connection.output.delivery().confirmedBytes());
                 measured.add(this);
             }
@@ -150,12 +165,13 @@ final class LongReplies {
         private void measure() {
             ConnectionOutput output = connection.output;
             if (!pace.isDone()) {
-                deliveredBytes +=
+                long bytes =
                         pace.measure(
                                 output.delivery(),
                                 admitted || output.bytes() > 0 || connection.flow().inFlight() > 0,
                                 output.bytes() > 0 && !output.isBlocked(),
                                 lane.nowMillis());
+                traffic.add(bytes, pace.ageMillis(lane.nowMillis()));
             }
             if (pace.isOver(lane.nowMillis())) {
                 pace = null;
@@ -173,14 +189,18 @@ final class LongReplies {
                 return;
             }
             if (connection.output.isDelivered()) {
-                confirmedMillis = lane.nowMillis();
-                nextPingMillis =
-                        lane.nowMillis() + connection.session().timeoutMillis() / PINGS_PER_TIMEOUT;
-                connection.sender.replyToUnreadPing();
-                connection.sender.takeLaneBuffer();
+                ping();
             } else {
                 closeIfSilent();
             }
+        }
+
+        private void ping() {
+            confirmedMillis = lane.nowMillis();
+            nextPingMillis =
+                    lane.nowMillis() + connection.session().timeoutMillis() / PINGS_PER_TIMEOUT;
+            connection.sender.replyToUnreadPing();
+            connection.sender.takeLaneBuffer();
         }
 
         /**
@@ -206,6 +226,9 @@ final class LongReplies {
             if (entry != null) {
                 queue.remove(entry);
                 waiting.remove(this);
+            }
+            if (underWay > 0) {
+                queue.countUnfinished();
             }
             pace = null;
             measured.remove(this);
@@ -234,7 +257,7 @@ final class LongReplies {
     // The changes that the lane has not yet passed to LongReplyQueue#change.
     private long moreRoom;
     private int moreReplies;
-    private long deliveredBytes;
+    private final ThroughputSearch.Traffic traffic = new ThroughputSearch.Traffic();
 
     LongReplies(Lane scheduler) {
         this.scheduler = scheduler;
@@ -244,11 +267,11 @@ final class LongReplies {
 
     private void publish() {
         // Most replies of a busy reader change nothing, and so need no lock.
-        if (moreRoom != 0 || moreReplies != 0 || deliveredBytes != 0) {
-            queue.change(moreRoom, moreReplies, deliveredBytes);
+        if (moreRoom != 0 || moreReplies != 0 || !traffic.isEmpty()) {
+            queue.change(moreRoom, moreReplies, traffic);
             moreRoom = 0;
             moreReplies = 0;
-            deliveredBytes = 0;
+            traffic.clear();
         }
     }
 

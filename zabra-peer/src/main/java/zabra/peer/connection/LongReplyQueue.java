@@ -1,8 +1,11 @@
 package zabra.peer.connection;
 
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import zabra.peer.port.Clock;
 
 /**
@@ -22,6 +25,11 @@ public final class LongReplyQueue {
     /** The newest read gets one of so many turns, so that it need not wait for a whole crowd. */
     private static final int TURNS = 4;
 
+    /** Between two turns, shorter replies may pass with this part of the oldest one's bytes. */
+    private static final int PASSING_DIVISOR = 4;
+
+    private static final ThroughputSearch.Traffic NO_TRAFFIC = new ThroughputSearch.Traffic();
+
     /** A read that waits for less than this does not count as part of a crowd. */
     private static final long CROWD_MILLIS = 1_000;
 
@@ -30,7 +38,7 @@ public final class LongReplyQueue {
     /**
      * The reads that have waited for more than a second, since the last calm minute.
      *
-     * @param left those whose connections have ended while they waited
+     * @param left the connections that have ended before their replies
      */
     public record Crowd(long reads, long left, long longestMillis) {}
 
@@ -39,6 +47,7 @@ public final class LongReplyQueue {
         private final long bytes;
         private final long sinceMillis;
         private final Runnable admitted;
+        private long number;
 
         /**
          * @param admitted runs on any thread when the queue has taken the bytes from the room, and
@@ -53,6 +62,10 @@ public final class LongReplyQueue {
 
     private final Clock clock;
     private final SequencedSet<Entry> waiting = new LinkedHashSet<>();
+    private final SortedSet<Entry> byLength =
+            new TreeSet<>(
+                    Comparator.<Entry>comparingLong(entry -> entry.bytes)
+                            .thenComparingLong(entry -> entry.number));
     private final ThroughputSearch search = new ThroughputSearch();
     private volatile int longBytes = LONG_BYTES;
     private volatile long baseBytes = BASE_BYTES;
@@ -63,6 +76,11 @@ public final class LongReplyQueue {
     private volatile boolean hasWaiters;
     private int underWay;
     private int turn;
+    private long added;
+
+    /** The bytes of the replies that have passed the queue since the last turn. */
+    private long passedBytes;
+
     private Crowd crowd = new Crowd(0, 0, 0);
     private long crowdMillis;
 
@@ -80,11 +98,6 @@ public final class LongReplyQueue {
         return replyBytes > longBytes;
     }
 
-    /** The most room that the late reply of a slow client takes. */
-    long lateBytesMax() {
-        return baseBytes / 4;
-    }
-
     boolean hasWaiters() {
         return hasWaiters;
     }
@@ -99,15 +112,25 @@ public final class LongReplyQueue {
     }
 
     synchronized void add(Entry entry) {
+        entry.number = ++added;
         waiting.add(entry);
-        change(0, 0, 0);
+        byLength.add(entry);
+        change(0, 0, NO_TRAFFIC);
     }
 
     /** Removes a read whose connection has ended, unless the read has had its turn. */
     synchronized void remove(Entry entry) {
         if (waiting.remove(entry)) {
+            byLength.remove(entry);
             count(entry, 1);
             hasWaiters = !waiting.isEmpty();
+        }
+    }
+
+    /** A connection has ended before its long reply. That counts only during a crowd. */
+    synchronized void countUnfinished() {
+        if (hasWaiters && lastCrowd().isPresent()) {
+            crowd = new Crowd(crowd.reads, crowd.left + 1, crowd.longestMillis);
         }
     }
 
@@ -116,15 +139,19 @@ public final class LongReplyQueue {
      *
      * @param moreRoom the change of the room
      * @param moreReplies the change of the number of connections with a long reply under way
-     * @param deliveredBytes have reached clients since the lane's last call
+     * @param traffic has reached clients since the lane's last call
      */
-    synchronized void change(long moreRoom, int moreReplies, long deliveredBytes) {
+    synchronized void change(long moreRoom, int moreReplies, ThroughputSearch.Traffic traffic) {
         long room = roomBytes + moreRoom;
-        search.note(deliveredBytes, underWay, !waiting.isEmpty(), clock.monotonicMillis());
+        search.note(traffic, underWay, !waiting.isEmpty(), clock.monotonicMillis());
         underWay += moreReplies;
-        while ((baseBytes + room > 0 || underWay < search.replies()) && !waiting.isEmpty()) {
-            turn = (turn + 1) % TURNS;
-            Entry next = turn == 0 ? waiting.removeLast() : waiting.removeFirst();
+        while (!waiting.isEmpty()) {
+            Entry next = next(baseBytes + room > 0 || underWay < search.replies());
+            if (next == null) {
+                break;
+            }
+            waiting.remove(next);
+            byLength.remove(next);
             room -= next.bytes;
             underWay++;
             count(next, 0);
@@ -132,6 +159,21 @@ public final class LongReplyQueue {
         }
         roomBytes = room;
         hasWaiters = !waiting.isEmpty();
+    }
+
+    /** The read that may begin now; null if all must wait. */
+    private Entry next(boolean hasRoom) {
+        Entry shortest = byLength.first();
+        if (passedBytes + shortest.bytes <= waiting.getFirst().bytes / PASSING_DIVISOR) {
+            passedBytes += shortest.bytes;
+            return shortest;
+        }
+        if (!hasRoom) {
+            return null;
+        }
+        passedBytes = 0;
+        turn = (turn + 1) % TURNS;
+        return turn == 0 ? waiting.getLast() : waiting.getFirst();
     }
 
     private void count(Entry entry, int left) {

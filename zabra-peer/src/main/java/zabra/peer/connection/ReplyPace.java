@@ -33,7 +33,6 @@ final class ReplyPace {
 
     private final int timeoutMillis;
     private final int fastMillis;
-    private final long lateBytesMax;
 
     /** The longest reply that is under way. */
     private long replyBytes;
@@ -51,15 +50,10 @@ final class ReplyPace {
     private boolean refused;
     private boolean waitsForServer;
 
-    /**
-     * @param lateBytesMax the most room that a late reply takes, so that a few slow clients stop
-     *     nobody
-     */
-    ReplyPace(int timeoutMillis, long lateBytesMax, long confirmedBytes) {
+    ReplyPace(int timeoutMillis, long confirmedBytes) {
         this.timeoutMillis = timeoutMillis;
         this.fastMillis =
                 Math.clamp(timeoutMillis / LATE_DIVISOR / 4, FOLLOWERS_MAX + 1, FAST_MILLIS_MAX);
-        this.lateBytesMax = lateBytesMax;
         this.confirmedBytes = confirmedBytes;
     }
 
@@ -102,6 +96,11 @@ final class ReplyPace {
 
     boolean isDone() {
         return owedBytes == 0;
+    }
+
+    /** The time since the last reply began. */
+    long ageMillis(long nowMillis) {
+        return nowMillis - beganMillis;
     }
 
     /** Whether a reply needs the link or the CPU now. */
@@ -152,6 +151,6 @@ final class ReplyPace {
         }
         // The client may have a slow link of its own, so the reply takes only as much room as
         // the client gets in a second.
-        return -Math.min(Math.min(lateBytes, lateBytesMax), bytesIn(SECOND_MILLIS));
+        return -Math.min(lateBytes, bytesIn(SECOND_MILLIS));
     }
 }

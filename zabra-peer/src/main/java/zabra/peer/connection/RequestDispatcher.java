@@ -256,7 +256,7 @@ final class RequestDispatcher implements FrameInput.Owner {
                 ? route == Route.ORDERED
                 : ReplySizes.isAtMostOneZnode(op)
                         && !awaitsMove(op)
-                        && connection.longReplies.hasRoom()
+                        && connection.longReplies.mayRunUnsized()
                         && lane.memory.allReplies.hasPlenty();
     }
 
