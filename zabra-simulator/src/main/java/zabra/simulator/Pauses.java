@@ -43,6 +43,7 @@ final class Pauses {
     static boolean areChosen(SimulationOptions options, MachineOptions machines) {
         return new Dice(options.seed()).named("only pauses").oneIn(6)
                 && machines.keepsClients()
+                && !options.tampering().neverHeals()
                 && !(options.losesDisks() || options.damagesFiles() || options.usesLibrary());
     }
 

@@ -23,6 +23,11 @@ class ScenarioTest {
                     private int proposals;
 
                     @Override
+                    public boolean neverHeals() {
+                        return true;
+                    }
+
+                    @Override
                     void receiving(Tampered link, List<QuorumMessage> messages) {
                         link.hear(messages.stream().filter(each -> !isSkipped(each)).toList());
                     }
