@@ -145,7 +145,7 @@ public final class RawClient implements AutoCloseable {
         return reply;
     }
 
-    /** The next frame that is no event, which must have this xid. */
+    /** The next reply to a request, which must have this xid. */
     public Frame awaitReply(int xid) throws IOException {
         while (true) {
             Frame frame = read();
@@ -153,7 +153,7 @@ public final class RawClient implements AutoCloseable {
                 events.add(frame);
             } else if (frame.xid() == xid) {
                 return frame;
-            } else {
+            } else if (!frame.isUnaskedPingReply()) {
                 throw new IOException("expected xid " + xid + ", came " + frame.xid());
             }
         }
