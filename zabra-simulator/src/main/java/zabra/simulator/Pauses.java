@@ -43,7 +43,7 @@ final class Pauses {
     static boolean areChosen(SimulationOptions options, MachineOptions machines) {
         return new Dice(options.seed()).named("only pauses").oneIn(6)
                 && machines.keepsClients()
-                && !options.tampering().neverHeals()
+                && !options.tampering().losesMessages()
                 && !(options.losesDisks() || options.damagesFiles() || options.usesLibrary());
     }
 

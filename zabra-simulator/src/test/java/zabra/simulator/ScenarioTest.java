@@ -23,7 +23,7 @@ class ScenarioTest {
                     private int proposals;
 
                     @Override
-                    public boolean neverHeals() {
+                    public boolean losesMessages() {
                         return true;
                     }
 

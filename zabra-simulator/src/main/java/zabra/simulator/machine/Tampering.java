@@ -28,6 +28,11 @@ public interface Tampering {
         return false;
     }
 
+    /** Whether links lose messages. Such a run cannot promise that pauses are its only faults. */
+    default boolean losesMessages() {
+        return false;
+    }
+
     /** The disk that the server gets. */
     default Disk disk(Disk disk) {
         return disk;
