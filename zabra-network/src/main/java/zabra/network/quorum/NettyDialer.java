@@ -95,6 +95,9 @@ final class NettyDialer implements Dialer {
         private int pending;
         private boolean done;
 
+        /** Whether an address or DNS has not answered in time. */
+        private boolean timedOut;
+
         /** The addresses that have not refused the connection. */
         private int notRefused;
 
@@ -143,6 +146,7 @@ final class NettyDialer implements Dialer {
             if (!connected.isSuccess()) {
                 LOG.debug("No connection to {}: {}", address, connected.cause().toString());
                 problems.add(problem(connected.cause()));
+                timedOut |= connected.cause() instanceof ConnectTimeoutException;
                 if (isRefusal(connected.cause())) {
                     notRefused--;
                 }
@@ -187,12 +191,13 @@ final class NettyDialer implements Dialer {
                 if (notRefused == 0) {
                     outcome.refused();
                 } else {
-                    outcome.failed(String.join(", ", problems));
+                    report();
                 }
             }
         }
 
         private void timeOut() {
+            timedOut = true;
             fail(
                     lookingUp.isEmpty()
                             ? NO_ANSWER
@@ -202,7 +207,16 @@ final class NettyDialer implements Dialer {
         private void fail(String problem) {
             problems.add(problem);
             finish();
-            outcome.failed(String.join(", ", problems));
+            report();
+        }
+
+        private void report() {
+            String all = String.join(", ", problems);
+            if (timedOut) {
+                outcome.timedOut(all);
+            } else {
+                outcome.failed(all);
+            }
         }
 
         private void finish() {

@@ -63,6 +63,11 @@ final class NettyWire extends ChannelInboundHandlerAdapter implements Wire {
     }
 
     @Override
+    public boolean hasTimedOut() {
+        return ProvingHandler.hasTimedOut(channel);
+    }
+
+    @Override
     public void receive(Receiver taker) {
         receiver = taker;
         channel.pipeline().addLast(this);

@@ -30,6 +30,8 @@ import zabra.protocol.quorum.AuthPacket.Status;
 final class ProvingHandler extends ChannelDuplexHandler {
     private static final AttributeKey<String> FAILURE =
             AttributeKey.valueOf(ProvingHandler.class, "failure");
+    private static final AttributeKey<Boolean> TIMED_OUT =
+            AttributeKey.valueOf(ProvingHandler.class, "timedOut");
 
     private final AuthSteps steps;
     private final int timeoutMillis;
@@ -71,6 +73,11 @@ final class ProvingHandler extends ChannelDuplexHandler {
         return Optional.ofNullable(channel.attr(FAILURE).get());
     }
 
+    /** Whether the login on that connection has failed, because no answer came in time. */
+    static boolean hasTimedOut(Channel channel) {
+        return channel.hasAttr(TIMED_OUT);
+    }
+
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         held = new PendingWriteQueue(ctx);
@@ -96,12 +103,15 @@ final class ProvingHandler extends ChannelDuplexHandler {
 
     private void begin(ChannelHandlerContext ctx) {
         deadline =
-                ctx.executor()
-                        .schedule(
-                                () -> fail(ctx, "no answer in " + timeoutMillis + " ms"),
-                                timeoutMillis,
-                                TimeUnit.MILLISECONDS);
+                ctx.executor().schedule(() -> timeOut(ctx), timeoutMillis, TimeUnit.MILLISECONDS);
         step(ctx, null);
+    }
+
+    private void timeOut(ChannelHandlerContext ctx) {
+        if (!over) {
+            ctx.channel().attr(TIMED_OUT).set(true);
+            fail(ctx, "no answer in " + timeoutMillis + " ms");
+        }
     }
 
     private void step(ChannelHandlerContext ctx, byte[] token) {

@@ -20,6 +20,7 @@ import zabra.peer.ensemble.PeerLink;
 import zabra.peer.network.ConnectionLog;
 import zabra.peer.network.MemberCalls;
 import zabra.peer.network.NetworkPorts;
+import zabra.peer.network.ProbeResult;
 import zabra.peer.network.ServerConnections;
 import zabra.peer.network.SyncStorage;
 import zabra.peer.network.Wire;
@@ -152,16 +153,14 @@ public final class QuorumNetwork {
 
     /**
      * Opens a new connection to both ports of a member, as this server would after {@link #change}.
-     *
-     * @return the problem, or the empty string
      */
-    public CompletableFuture<String> probe(
+    public CompletableFuture<ProbeResult> probe(
             long member, Optional<QuorumTlsOptions> modes, Optional<QuorumLogins> logins) {
         return probe(member, modes.map(tls::with).orElse(QuorumTls.OFF), logins);
     }
 
     /** The same with other certificates. */
-    public CompletableFuture<String> probe(
+    public CompletableFuture<ProbeResult> probe(
             long member,
             TlsContext certificates,
             QuorumTlsOptions modes,
@@ -169,20 +168,20 @@ public final class QuorumNetwork {
         return probe(member, tls.with(certificates, modes), logins);
     }
 
-    private CompletableFuture<String> probe(
+    private CompletableFuture<ProbeResult> probe(
             long member, QuorumTls triedTls, Optional<QuorumLogins> logins) {
         QuorumSasl triedSasl =
                 logins.map(own ->
                                 QuorumSasl.of(
                                         own, options.connections().election().silenceMillis()))
                         .orElse(QuorumSasl.OFF);
-        CompletableFuture<String> problem = new CompletableFuture<>();
+        CompletableFuture<ProbeResult> result = new CompletableFuture<>();
         connections.probePorts(
                 member,
                 dialer(ServerPort.Kind.ELECTION, triedTls, triedSasl),
                 dialer(ServerPort.Kind.QUORUM, triedTls, triedSasl),
-                problem::complete);
-        return problem;
+                result::complete);
+        return result;
     }
 
     /** Makes the servers that are no members prove again who they are. */

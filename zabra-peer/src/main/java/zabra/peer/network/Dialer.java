@@ -34,6 +34,11 @@ public interface Dialer {
          */
         void failed(String problem);
 
+        /** An address or DNS has not answered in time, so the server may still be there. */
+        default void timedOut(String problem) {
+            failed(problem);
+        }
+
         /** Each host has answered that nothing listens on the port. */
         default void refused() {
             failed(REFUSED);

@@ -197,14 +197,14 @@ final class ElectionPort {
     }
 
     /** Tests the way to a member's port. Only a line without a host needs an open connection. */
-    void probe(long to, Dialer dialer, Consumer<String> problem) {
+    void probe(long to, Dialer dialer, Consumer<ProbeResult> result) {
         List<PeerAddress> named = configured(to);
         dialer.dial(
                 named.isEmpty()
                         ? connectedHost(
                                 to, connections.listed(to, Member.Endpoint::electionAddress))
                         : named,
-                new PortProbe(loop(), to, InitialMessage.probeBy(sid)::write, problem));
+                new PortProbe(loop(), to, InitialMessage.probeBy(sid)::write, result));
     }
 
     private void refuse(Wire wire, String why) {

@@ -29,12 +29,12 @@ final class PortProbe implements Dialer.Outcome {
     private final Loop loop;
     private final long sid;
     private final Consumer<JuteWriter> greeting;
-    private final Consumer<String> result;
+    private final Consumer<ProbeResult> result;
 
     /**
-     * @param result gets the problem once, or the empty string
+     * @param result is called once
      */
-    PortProbe(Loop loop, long sid, Consumer<JuteWriter> greeting, Consumer<String> result) {
+    PortProbe(Loop loop, long sid, Consumer<JuteWriter> greeting, Consumer<ProbeResult> result) {
         this.greeting = greeting;
         this.loop = loop;
         this.sid = sid;
@@ -42,7 +42,7 @@ final class PortProbe implements Dialer.Outcome {
     }
 
     /** The greeting of the quorum port is an empty call. */
-    static PortProbe ofQuorumPort(Loop loop, long sender, long sid, Consumer<String> result) {
+    static PortProbe ofQuorumPort(Loop loop, long sender, long sid, Consumer<ProbeResult> result) {
         CallPacket greeting = new CallPacket(new byte[0], OptionalLong.of(sender));
         return new PortProbe(loop, sid, greeting::write, result);
     }
@@ -74,11 +74,21 @@ final class PortProbe implements Dialer.Outcome {
 
     @Override
     public void failed(String problem) {
-        result.accept(problem.isEmpty() ? "no connection" : problem);
+        result.accept(failure(problem.isEmpty() ? "no connection" : problem));
+    }
+
+    @Override
+    public void timedOut(String problem) {
+        result.accept(new ProbeResult(ProbeResult.Kind.SILENT, problem));
+    }
+
+    private static ProbeResult failure(String problem) {
+        return new ProbeResult(ProbeResult.Kind.FAILED, problem);
     }
 
     private final class Connection extends CallConnection {
-        private final Loop.Timer timeout = loop.after(ANSWER_MILLIS, () -> end("no answer"));
+        private final Loop.Timer timeout =
+                loop.after(ANSWER_MILLIS, () -> end(ProbeResult.NO_ANSWER));
         private boolean reported;
 
         Connection(Wire wire) {
@@ -88,28 +98,35 @@ final class PortProbe implements Dialer.Outcome {
         @Override
         void received(CallPacket reply) {
             if (Arrays.equals(reply.data(), refusal(sid))) {
-                end(Probed.NOT_ADMITTED);
+                end(failure(Probed.NOT_ADMITTED));
             } else {
-                end(Arrays.equals(reply.data(), reply(sid)) ? "" : "another server answers there");
+                end(
+                        Arrays.equals(reply.data(), reply(sid))
+                                ? ProbeResult.ADMITTED
+                                : failure("another server answers there"));
             }
         }
 
-        private void end(String problem) {
+        private void end(ProbeResult found) {
             // A connection with TLS takes a second to close.
-            report(problem);
+            report(found);
             wire.close();
         }
 
         @Override
         public void closed() {
-            report(wire.whyClosed().orElse("the connection was closed without an answer"));
+            report(
+                    new ProbeResult(
+                            wire.hasTimedOut() ? ProbeResult.Kind.SILENT : ProbeResult.Kind.FAILED,
+                            wire.whyClosed()
+                                    .orElse("the connection was closed without an answer")));
         }
 
-        private void report(String problem) {
+        private void report(ProbeResult found) {
             if (!reported) {
                 reported = true;
                 timeout.cancel();
-                result.accept(problem);
+                result.accept(found);
             }
         }
     }

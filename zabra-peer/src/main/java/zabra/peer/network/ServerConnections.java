@@ -243,30 +243,35 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     @Override
     public void probeQuorumPort(long sid, Consumer<String> problem) {
-        loop.execute(() -> quorumPort.dial(sid, quorumProbe(sid, problem)));
+        loop.execute(() -> quorumPort.dial(sid, quorumProbe(sid, textTo(problem))));
     }
 
-    private PortProbe quorumProbe(long sid, Consumer<String> problem) {
-        return PortProbe.ofQuorumPort(loop, electionPort.sid(), sid, problem);
+    private PortProbe quorumProbe(long sid, Consumer<ProbeResult> result) {
+        return PortProbe.ofQuorumPort(loop, electionPort.sid(), sid, result);
+    }
+
+    /** Only the text of a result travels to the leader. */
+    private static Consumer<ProbeResult> textTo(Consumer<String> problem) {
+        return found -> problem.accept(found.problem());
     }
 
     @Override
     public void probeElectionPort(long sid, Consumer<String> problem) {
-        loop.execute(() -> electionPort.probe(sid, electionPort.dialer(), problem));
+        loop.execute(() -> electionPort.probe(sid, electionPort.dialer(), textTo(problem)));
     }
 
     /**
      * Probes both ports of a member with these dialers. Any thread.
      *
-     * @param problem gets the first problem, or the empty string
+     * @param result gets the first failure, or the success of the second port
      */
-    public void probePorts(long sid, Dialer election, Dialer quorum, Consumer<String> problem) {
-        Consumer<String> second =
+    public void probePorts(long sid, Dialer election, Dialer quorum, Consumer<ProbeResult> result) {
+        Consumer<ProbeResult> second =
                 found -> {
-                    if (found.isEmpty()) {
-                        electionPort.probe(sid, election, problem);
+                    if (found.isAdmitted()) {
+                        electionPort.probe(sid, election, result);
                     } else {
-                        problem.accept(found);
+                        result.accept(found);
                     }
                 };
         loop.execute(() ->

@@ -15,6 +15,11 @@ public interface Wire {
         return Optional.empty();
     }
 
+    /** Whether this server has closed the connection, because its login got no answer in time. */
+    default boolean hasTimedOut() {
+        return false;
+    }
+
     /** Passes all input to {@code receiver} from now on. At most once; nothing is read before. */
     void receive(Receiver receiver);
 

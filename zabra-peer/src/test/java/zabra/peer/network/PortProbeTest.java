@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.peer.network.ProbeResult.Kind;
 
 final class PortProbeTest implements ConnectionLog {
     private final VirtualLoop loop = new VirtualLoop();
     private final FakeWire wire = new FakeWire("server 3");
-    private final List<String> results = new ArrayList<>();
+    private final List<ProbeResult> results = new ArrayList<>();
 
     @Override
     public void info(String message) {}
@@ -32,7 +33,7 @@ final class PortProbeTest implements ConnectionLog {
         pass(far, wire);
     }
 
-    private List<String> afterItHasClosed() {
+    private List<ProbeResult> afterItHasClosed() {
         assertThat(wire.isOpen()).isFalse();
         wire.end();
         return results;
@@ -42,27 +43,38 @@ final class PortProbeTest implements ConnectionLog {
     void theAnswerOfTheServerIsProof() {
         connect();
         answerAs(3);
-        assertThat(afterItHasClosed()).containsExactly("");
+        assertThat(afterItHasClosed()).containsExactly(ProbeResult.ADMITTED);
     }
 
     @Test
     void theAnswerOfAnotherServerIsNoProof() {
         connect();
         answerAs(2);
-        assertThat(afterItHasClosed()).containsExactly("another server answers there");
+        assertThat(afterItHasClosed())
+                .containsExactly(new ProbeResult(Kind.FAILED, "another server answers there"));
     }
 
     @Test
     void aSilentConnectionIsNoProof() {
         connect();
         loop.pass(60_000);
-        assertThat(afterItHasClosed()).containsExactly("no answer");
+        assertThat(afterItHasClosed()).containsExactly(new ProbeResult(Kind.SILENT, "no answer"));
     }
 
     @Test
     void aConnectionThatTheOtherSideClosesIsNoProof() {
         connect();
         wire.end();
-        assertThat(results).containsExactly("the connection was closed without an answer");
+        assertThat(results)
+                .containsExactly(
+                        new ProbeResult(
+                                Kind.FAILED, "the connection was closed without an answer"));
+    }
+
+    @Test
+    void aConnectionThatTimesOutIsSilenceWhateverItsText() {
+        PortProbe.ofQuorumPort(loop, 1, 3, results::add).timedOut("DNS is slow");
+        PortProbe.ofQuorumPort(loop, 1, 3, results::add).failed("no answer");
+        assertThat(results).extracting(ProbeResult::kind).containsExactly(Kind.SILENT, Kind.FAILED);
     }
 }

@@ -50,4 +50,13 @@ final class ProbeSenderTest {
 
         assertThat(probe.probeSender()).isEmpty();
     }
+
+    /** A leader compares this text with the answer of a learner of another release. */
+    @Test
+    void theTextOfARefusalStays() {
+        assertThat(QuorumMessage.Probed.NOT_ADMITTED)
+                .isEqualTo(
+                        "member.admit=listed refuses the connection. The log of the refusing server"
+                                + " says why");
+    }
 }

@@ -16,6 +16,7 @@ import zabra.admin.survey.Survey;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsContext;
+import zabra.peer.network.ProbeResult;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.serving.ensemble.EnsembleMember;
 import zabra.server.serving.start.PresentSettings;
@@ -88,10 +89,10 @@ public final class CertificateTrial implements Certificates.Trial {
     }
 
     private Optional<String> lostLinks(Set<Long> others, TlsContext now, TlsContext next) {
-        Map<Long, String> problems = Survey.askEach(others, sid -> probe(sid, next));
-        problems.values().removeIf(String::isEmpty);
+        Map<Long, ProbeResult> problems = Survey.askEach(others, sid -> probe(sid, next));
+        problems.values().removeIf(ProbeResult::isAdmitted);
         // A member that is down, or that refuses the present files too, is no reason to keep them.
-        Survey.askEach(Set.copyOf(problems.keySet()), sid -> probe(sid, now).isEmpty())
+        Survey.askEach(Set.copyOf(problems.keySet()), sid -> probe(sid, now).isAdmitted())
                 .forEach((sid, reached) -> {
                     if (!reached) {
                         problems.remove(sid);
@@ -100,7 +101,7 @@ public final class CertificateTrial implements Certificates.Trial {
         if (problems.isEmpty() || waitForTheSameAuthorities(problems.keySet())) {
             return Optional.empty();
         }
-        Map.Entry<Long, String> first = problems.entrySet().iterator().next();
+        Map.Entry<Long, ProbeResult> first = problems.entrySet().iterator().next();
         return Optional.of(
                 "its new certificate files would cut it off from "
                         + problems.keySet().stream()
@@ -109,11 +110,11 @@ public final class CertificateTrial implements Certificates.Trial {
                         + ". Server "
                         + first.getKey()
                         + ": "
-                        + first.getValue()
+                        + first.getValue().problem()
                         + ". See docs/security.md#replace-the-authority");
     }
 
-    private String probe(long sid, TlsContext files) {
+    private ProbeResult probe(long sid, TlsContext files) {
         return MemberProofs.await(
                 member.probe(sid, files, tls(), present.inputs().logins().servers()));
     }

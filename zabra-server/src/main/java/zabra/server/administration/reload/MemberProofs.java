@@ -17,6 +17,7 @@ import zabra.admin.survey.Survey;
 import zabra.network.sasl.QuorumLogins;
 import zabra.network.tls.TlsContext;
 import zabra.peer.Peer;
+import zabra.peer.network.ProbeResult;
 import zabra.server.serving.ensemble.EnsembleMember;
 import zabra.server.serving.start.PresentSettings;
 import zabra.server.serving.start.StartInputs;
@@ -29,8 +30,6 @@ import zabra.server.telemetry.status.QuorumStatus;
  * Thread-safe.
  */
 public final class MemberProofs {
-    static final String NO_ANSWER = "no answer";
-
     private static final int PROBE_SECONDS = 4;
     private static final int REJOIN_SECONDS = 5;
 
@@ -68,7 +67,7 @@ public final class MemberProofs {
     /** Answers the member that wants to change. */
     Reload.Proof proveTo(long sid) {
         StartInputs now = present.inputs();
-        String problem = probe(sid, now);
+        String problem = probe(sid, now).problem();
         if (changing || connectsDifferently(now, present.inputs())) {
             problem = "it is in a reload itself";
         }
@@ -110,7 +109,7 @@ public final class MemberProofs {
     }
 
     /** Probes the member with other certificates than the server has loaded. */
-    String probe(long sid, TlsContext files, StartInputs settings) {
+    ProbeResult probe(long sid, TlsContext files, StartInputs settings) {
         return await(
                 member.probe(
                         sid,
@@ -119,8 +118,8 @@ public final class MemberProofs {
                         settings.logins().servers()));
     }
 
-    /** Opens a new connection to both ports of the member. Returns the problem, or nothing. */
-    String probe(long sid, StartInputs settings) {
+    /** Opens a new connection to both ports of the member. */
+    ProbeResult probe(long sid, StartInputs settings) {
         return await(
                 member.probe(
                         sid,
@@ -128,8 +127,9 @@ public final class MemberProofs {
                         settings.logins().servers()));
     }
 
-    static String await(CompletableFuture<String> probe) {
-        return probe.completeOnTimeout(NO_ANSWER, PROBE_SECONDS, TimeUnit.SECONDS).join();
+    static ProbeResult await(CompletableFuture<ProbeResult> probe) {
+        return probe.completeOnTimeout(ProbeResult.NO_ANSWER, PROBE_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private static boolean connectsDifferently(StartInputs before, StartInputs after) {
@@ -148,13 +148,13 @@ public final class MemberProofs {
         changing = connectsDifferently(before, after);
         if (changing) {
             Survey.askEach(others, sid -> probe(sid, after))
-                    .forEach((sid, problem) -> {
-                        if (!problem.isEmpty()) {
+                    .forEach((sid, result) -> {
+                        if (!result.isAdmitted()) {
                             found.add(
                                     "With the new settings, this server cannot connect to server "
                                             + sid
                                             + ": "
-                                            + problem
+                                            + result.problem()
                                             + ". If the new settings are right, check that the"
                                             + " other server is up, runs Zabra 0.5.0 or later, and"
                                             + " has taken the step before.");

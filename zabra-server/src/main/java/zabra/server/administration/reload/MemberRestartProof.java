@@ -12,6 +12,7 @@ import zabra.network.quorum.QuorumTlsOptions;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsException;
+import zabra.peer.network.ProbeResult;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.selfcheck.forecast.ChangeProofs;
 import zabra.server.selfcheck.forecast.ChangeProofs.Doubt;
@@ -77,33 +78,30 @@ public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
                 : List.of(new Doubt(faults.getFirst(), true));
     }
 
-    private List<Doubt> call(Set<Long> others, StartInputs running, LongFunction<String> probe) {
+    private List<Doubt> call(
+            Set<Long> others, StartInputs running, LongFunction<ProbeResult> probe) {
         return Survey.askAll(others, sid -> call(sid, running, probe)).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<Doubt> call(long sid, StartInputs running, LongFunction<String> probe) {
-        String problem = probe.apply(sid);
-        if (problem.isEmpty()) {
+    private Optional<Doubt> call(long sid, StartInputs running, LongFunction<ProbeResult> probe) {
+        ProbeResult next = probe.apply(sid);
+        if (next.isAdmitted()) {
             return Optional.empty();
         }
-        String today = isSilence(problem) ? problem : proofs.probe(sid, running);
-        if (today.isEmpty()) {
+        ProbeResult today = next.isSilent() ? next : proofs.probe(sid, running);
+        if (today.isAdmitted()) {
             // The member may have started between the two calls.
-            problem = probe.apply(sid);
+            next = probe.apply(sid);
         }
-        return problem.isEmpty() || (problem.equals(today) && !isSilence(problem))
+        // A silent member may still refuse the next settings.
+        return next.isAdmitted() || (next.equals(today) && !next.isSilent())
                 ? Optional.empty()
                 : Optional.of(
                         new Doubt(
-                                "it cannot connect to server " + sid + ": " + problem,
-                                today.isEmpty() && !isSilence(problem)));
-    }
-
-    /** A member that has not answered may still refuse the next settings. */
-    private static boolean isSilence(String problem) {
-        return problem.contains(MemberProofs.NO_ANSWER) || problem.contains("has not answered");
+                                "it cannot connect to server " + sid + ": " + next.problem(),
+                                today.isAdmitted() && !next.isSilent()));
     }
 
     /** What this server will newly need from the member, and the member has not shown. */
@@ -122,8 +120,7 @@ public record MemberRestartProof(MemberProofs proofs, Certificates certificates)
     }
 
     private boolean turnsAway(long sid, StartInputs running) {
-        String problem = proofs.probe(sid, running);
-        return !problem.isEmpty() && !isSilence(problem);
+        return proofs.probe(sid, running).kind() == ProbeResult.Kind.FAILED;
     }
 
     /** Drops the capital and the full stop, because the text continues a sentence. */

@@ -38,6 +38,7 @@ import zabra.peer.network.ElectionOptions;
 import zabra.peer.network.LinkOptions;
 import zabra.peer.network.MemberCalls;
 import zabra.peer.network.NetworkOptions;
+import zabra.peer.network.ProbeResult;
 import zabra.peer.network.StrangerOptions;
 import zabra.peer.port.Clock;
 import zabra.server.config.EnsembleConfig;
@@ -145,13 +146,13 @@ public final class EnsembleMember {
     }
 
     /** See {@link QuorumNetwork#probe}. */
-    public CompletableFuture<String> probe(
+    public CompletableFuture<ProbeResult> probe(
             long sid, Optional<QuorumTlsOptions> tls, Optional<QuorumLogins> logins) {
         return network.probe(sid, tls, withHosts(logins));
     }
 
     /** The same with other certificates. */
-    public CompletableFuture<String> probe(
+    public CompletableFuture<ProbeResult> probe(
             long sid,
             TlsContext certificates,
             QuorumTlsOptions tls,
