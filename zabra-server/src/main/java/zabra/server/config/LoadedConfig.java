@@ -24,11 +24,6 @@ public record LoadedConfig(
         Map<String, ConfigRisk> risks,
         List<AppliedSetting> applied,
         Optional<ConfigSource> source) {
-    static final String UNCHECKED_HOST_NAMES =
-            "The host names of other servers are not checked, so every trusted certificate can join"
-                    + " the ensemble; set ssl.quorum.hostnameVerification=true, or false to accept"
-                    + " that";
-
     public LoadedConfig {
         warnings = List.copyOf(warnings);
         settings = List.copyOf(settings);
@@ -58,6 +53,7 @@ public record LoadedConfig(
 
     /** Whether TLS between servers checks no host names, although no key has switched that off. */
     public boolean skipsHostNamesByDefault() {
-        return warnings.contains(UNCHECKED_HOST_NAMES);
+        return source.filter(read -> read.hasWarning(ConfigWarning.Kind.UNCHECKED_HOST_NAMES))
+                .isPresent();
     }
 }

@@ -249,7 +249,12 @@ final class TlsAssembly {
         boolean zookeepers = settings.has(keys.keys.location());
         boolean fips = !settings.has(TlsKeys.FIPS_MODE) || settings.get(TlsKeys.FIPS_MODE);
         if (zookeepers && fips && !settings.has(keys.names)) {
-            settings.warn(UNSAFE, keys.names.names().key(), LoadedConfig.UNCHECKED_HOST_NAMES);
+            settings.warn(
+                    ConfigWarning.Kind.UNCHECKED_HOST_NAMES,
+                    keys.names.names().key(),
+                    "The host names of other servers are not checked, so every trusted certificate"
+                            + " can join the ensemble; set ssl.quorum.hostnameVerification=true, or"
+                            + " false to accept that");
             return NameRules.UNCHECKED;
         }
         if (!settings.get(keys.names)) {
