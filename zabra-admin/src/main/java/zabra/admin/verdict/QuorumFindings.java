@@ -188,7 +188,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         stall().ifPresent(found::add);
         for (MemberStatus server : servers) {
             if (!server.isReachable()) {
-                found.add(Findings.about(List.of(server), Findings.absent(server)));
+                found.add(Findings.about(List.of(server), absent(server)));
             }
         }
         if (hasQuorum()
@@ -204,6 +204,21 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                                     + " --tls."));
         }
         return found;
+    }
+
+    /** A zoo.cfg or a command may still name a server that was removed. */
+    private Finding absent(MemberStatus server) {
+        Finding found = Findings.absent(server);
+        boolean isRemoved =
+                hasQuorum()
+                        && server.sid() >= 0
+                        && status().filter(all -> !all.isMember(server.sid())).isPresent();
+        return isRemoved
+                ? found.saying(
+                        found.text(),
+                        "It is no member of the ensemble. If you have removed it, also remove its"
+                                + " line from zoo.cfg.")
+                : found;
     }
 
     private List<Finding> ofRoles() {

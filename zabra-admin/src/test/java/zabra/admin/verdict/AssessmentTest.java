@@ -214,6 +214,14 @@ final class AssessmentTest {
     }
 
     @Test
+    void nobodyIsToldToStartARemovedServer() {
+        servers.put(4L, new Server(4));
+        server(4).unseen = Optional.of(Mode.SILENT);
+        assertThat(assess().first(FindingKind.SERVER_DOWN).orElseThrow().remedy())
+                .startsWith("It is no member of the ensemble.");
+    }
+
+    @Test
     void aLeaderThatHearsNoFollowerIsNoQuorum() {
         heard = Optional.of(List.of());
         writeAgeMillis = 3_000;

@@ -91,10 +91,17 @@ final class EnsembleMessages {
         if (after == 1) {
             warnings.add("The servers only keep a single voter with standaloneEnabled=false.");
         }
-        String outcome = count(after) + " survive " + losses(failures(after));
         if (failures(after) < failures(before)) {
-            warnings.add(outcome + ". At present it is " + losses(failures(before)) + ".");
+            warnings.add(
+                    "The ensemble now survives "
+                            + losses(failures(before))
+                            + ". With "
+                            + count(after)
+                            + " it survives "
+                            + losses(failures(after))
+                            + ".");
         } else if (after % 2 == 0) {
+            String outcome = count(after) + " survive " + losses(failures(after));
             String larger = (after + 1) + " survive " + losses(failures(after + 1));
             warnings.add(outcome + ", the same as " + (after - 1) + ". " + larger + ".");
         }

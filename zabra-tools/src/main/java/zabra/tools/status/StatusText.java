@@ -3,6 +3,7 @@ package zabra.tools.status;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.admin.findings.Finding.Severity;
+import zabra.admin.findings.FindingKind;
 import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.StopVerdict;
 import zabra.protocol.Printable;
@@ -46,15 +47,29 @@ public final class StatusText {
                             mayStop(server.stop(), assessment.findings())));
         }
         lines.addAll(servers.lines());
+        assessment.servers().stream()
+                .flatMap(server -> unexplained(server.stop(), assessment.findings()).stream())
+                .distinct()
+                .flatMap(id -> FindingKind.of(id).stream())
+                .forEach(kind ->
+                        lines.add(
+                                "\nThe answer is unknown, because %s. %s [%s]"
+                                        .formatted(kind.meaning(), kind.advice(), kind.id())));
         return String.join("\n", lines);
     }
 
     /** A stop needs newer evidence than the findings, so no finding may explain an "unknown". */
+    private static List<String> unexplained(Assessment.Stop stop, List<Assessment.Line> shown) {
+        return stop.mayStop().equals(StopVerdict.Answer.UNKNOWN.word())
+                        && shown.stream()
+                                .map(Assessment.Line::id)
+                                .noneMatch(stop.stopFindings()::contains)
+                ? stop.stopFindings()
+                : List.of();
+    }
+
     private static String mayStop(Assessment.Stop stop, List<Assessment.Line> shown) {
-        if (stop.mayStop().equals(StopVerdict.Answer.UNKNOWN.word())
-                && shown.stream()
-                        .map(Assessment.Line::id)
-                        .noneMatch(stop.stopFindings()::contains)) {
+        if (!unexplained(stop, shown).isEmpty()) {
             return stop.mayStop() + " " + stop.stopFindings();
         }
         if (stop.isYes() && !stop.stopFindings().isEmpty()) {

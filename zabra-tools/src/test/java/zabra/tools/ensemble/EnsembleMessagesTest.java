@@ -72,9 +72,13 @@ class EnsembleMessagesTest {
     @Test
     void aChangeThatSurvivesLessIsTold() {
         assertThat(warnings(3, 2))
-                .isEqualTo("2 voters survive no failure. At present it is one failure.");
+                .isEqualTo(
+                        "The ensemble now survives one failure. With 2 voters it survives no"
+                                + " failure.");
         assertThat(warnings(5, 4))
-                .isEqualTo("4 voters survive one failure. At present it is 2 failures.");
+                .isEqualTo(
+                        "The ensemble now survives 2 failures. With 4 voters it survives one"
+                                + " failure.");
         assertThat(warnings(3, 4))
                 .isEqualTo("4 voters survive one failure, the same as 3. 5 survive 2 failures.");
         assertThat(warnings(4, 5)).isEmpty();

@@ -12,7 +12,13 @@ final class StatusTextTest {
 
     @Test
     void anUnknownStopNamesItsReasonUnlessAFindingDoes() {
-        assertThat(textWith("ok", "restart")).endsWith("unknown [" + REASON + "]");
+        assertThat(textWith("ok", "restart"))
+                .contains("unknown [" + REASON + "]\n")
+                .endsWith(
+                        "because the members have not finished their test connections. Ask again"
+                                + " in 15 seconds. ["
+                                + REASON
+                                + "]");
         assertThat(textWith("unknown", REASON)).endsWith("  unknown");
     }
 
