@@ -35,11 +35,7 @@ case $config in
     */*) ;;
     *) config=$ZOOCFGDIR/$config ;;
 esac
-
-# The value that the file has for a key; the last line counts.
-setting() {
-    sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*//p" "$config" 2>/dev/null | tail -n 1 | sed 's/[[:space:]]*$//'
-}
+. "$ZOOBINDIR/launcher/start.sh"
 
 has_config() {
     [ ! -f "$config" ] || [ ! -r "$config" ] || return 0
@@ -67,20 +63,14 @@ warn_of_lost_flags() {
     done
 }
 
-# Completes a server's flags and class path. Every verb that starts a server, or prints its command, calls this.
+# Every verb that starts a server, or prints its command, calls this.
 prepare() {
     if [ -n "$zabra_unreadable" ]; then
         echo "User $(id -un) cannot read $zabra_unreadable, which may require logins. Make the file readable, or remove it." >&2
         return 1
     fi
     warn_of_lost_flags
-    zabra_merge_flags
-    # A server finds logback.xml, and the files that it includes, in the directory of the configuration.
-    CLASSPATH=$ZOOCFGDIR${CLASSPATH:+:$CLASSPATH}
-}
-
-output_file() {
-    echo "$ZOO_LOG_DIR/zookeeper-${USER:-$(id -un)}-server-$(uname -n).out"
+    complete_flags
 }
 
 # The server's own line: server.1=HOST:2888:3888;HOST:2181;HOST:2281
@@ -88,10 +78,6 @@ own_line() {
     local key
     key=server\\.$(cat "$(setting dataDir)/myid" 2>/dev/null)
     setting "$key" | grep . || config=$(setting dynamicConfigFile) setting "$key"
-}
-
-pid_file() {
-    echo "${ZOOPIDFILE:-$(setting dataDir)/zookeeper_server.pid}"
 }
 
 # address: where clients find the server, into host and port; port is empty where the configuration does not tell. ssl is
@@ -122,64 +108,9 @@ address() {
     case $host in '' | 0.0.0.0) host=localhost ;; esac
 }
 
-# within SECONDS COMMAND...: runs the command, and ends it after that time.
-within() {
-    if command -v timeout >/dev/null; then
-        timeout -s KILL "$@"
-        return
-    fi
-    local turns pid
-    "${@:2}" &
-    pid=$!
-    for ((turns = $1 * 10; turns > 0; turns--)); do
-        kill -0 $pid 2>/dev/null || break
-        sleep 0.1
-    done
-    [ $turns -gt 0 ] || kill -9 $pid
-    wait $pid
-}
-
 # is_open: whether something listens at this address.
 # shellcheck disable=SC2016
 is_open() { within 1 "$BASH" -p -c ': <"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null; }
-
-# command_line PID: prints the arguments of the process, with a blank after each. Fails if they are hidden.
-command_line() {
-    local word
-    if [ -r "/proc/$1/cmdline" ]; then
-        while IFS= read -r -d '' word; do printf '%s ' "$word"; done <"/proc/$1/cmdline"
-    else
-        word=$(ps -ww -o args= -p "$1" 2>/dev/null) && printf '%s ' "$word"
-    fi
-}
-
-# is_this_server COMMAND-LINE: whether that is a server, Zabra or ZooKeeper, and not known to have another dataDir.
-is_this_server() {
-    local file=${1% } theirs ours
-    case $1 in *org.apache.zookeeper.server.* | *"zabra.cli.Main server "* | *"/zabra server "*) ;; *) return 1 ;; esac
-    [ -z "${ZOOPIDFILE:-}" ] || return 0
-    file=${file##* }
-    [[ $file == /* && -f $file ]] || return 0
-    theirs=$(config=$file setting dataDir)
-    ours=$(setting dataDir)
-    [[ $theirs != /* || ! -d $theirs || $theirs -ef $ours ]]
-}
-
-# The number of the process that the file names, if that is the server. After a reboot any process may have the number.
-running() {
-    local pid said line
-    pid=$(cat "$(pid_file)" 2>/dev/null) && [[ $pid =~ ^[[:space:]]*([1-9][0-9]*)[[:space:]]*$ ]] || return
-    pid=${BASH_REMATCH[1]}
-    # Another user's process runs, too.
-    said=$(LC_ALL=C && kill -0 "$pid" 2>&1) || [[ $said == *"not permitted"* ]] || return
-    if line=$(command_line "$pid"); then
-        is_this_server "$line" || return
-    elif [[ -n $said && -O $(pid_file) ]]; then
-        # This user wrote the file, and the process is another user's.
-        return 1
-    fi
-    echo "$pid"
-}
 
 # has_ended PID: an ended process keeps its number until its parent collects it. In a container that may never happen.
 has_ended() {
@@ -194,13 +125,6 @@ has_ended() {
 
 # --- Verbs -------------------------------------------------------------------------------------------
 
-# Whether dataDir is missing, and the flags forbid to make it. Its volume may not be mounted.
-lacks_data_directory() {
-    local flags="${JVMFLAGS:-} $SERVER_JVMFLAGS" data
-    data=$(setting dataDir)
-    [[ ${flags##*-Dzookeeper.datadir.autocreate=} == false* && -n $data && ! -d $data ]]
-}
-
 start_foreground() {
     local directory
     # A flag such as -Xloggc may name a file there, because ZooKeeper's script makes this directory for every verb.
@@ -210,27 +134,21 @@ start_foreground() {
 }
 
 start() {
-    local pid log port host ssl free= turns=10
+    local pid problem log port host ssl free= turns=10
     printf 'Starting zookeeper ... '
     if pid=$(running); then
         echo "already running as process $pid."
         return 1
     fi
-    if lacks_data_directory; then
-        echo "FAILED TO START: $(setting dataDir) is missing. Mount it, or run zkServer-initialize.sh"
+    problem=$(start_problem)
+    if [ -n "$problem" ]; then
+        echo "FAILED TO START: $problem"
         return 1
     fi
-    # A release may lie where this user cannot write.
-    mkdir -p "$ZOO_LOG_DIR" 2>/dev/null
-    if [ ! -w "$ZOO_LOG_DIR" ]; then
-        case $ZOO_LOG_DIR in
-            "$ZOOKEEPER_PREFIX/logs" | /var/log/zookeeper)
-                ZOO_LOG_DIR=$(setting dataDir)/logs
-                echo "Logging to $ZOO_LOG_DIR" >&2
-                ;;
-        esac
-    fi
     log=$(output_file)
+    [[ ${log%/*} == "$ZOO_LOG_DIR" ]] || echo "Logging to ${log%/*}" >&2
+    ZOO_LOG_DIR=${log%/*}
+    [ -w "$(pid_file)" ] || rm -f "$(pid_file)"
     if ! { mkdir -p "$ZOO_LOG_DIR" "$(dirname "$(pid_file)")" && : >>"$log" && : >>"$(pid_file)"; }; then
         echo "FAILED TO START"
         return 1
@@ -301,6 +219,34 @@ stop() {
     fi
     rm -f "$file"
     echo STOPPED
+}
+
+# Stops the server for a restart, unless the next start would fail.
+stop_for_restart() {
+    local problem
+    if running >/dev/null; then
+        problem=$(start_problem)
+        [ -n "$problem" ] || problem=$(jvm_problem)
+    fi
+    if [ -n "${problem:-}" ]; then
+        echo "FAILED TO RESTART: the server keeps running, because it could not start again."
+        echo "$problem" >&2
+        return 1
+    fi
+    stop
+}
+
+# Lets a JVM with the server's flags read the jars and the configuration. Prints its words if that JVM fails.
+jvm_problem() {
+    local said log
+    log=$(output_file)
+    said=$(ZOO_LOG_DIR=${log%/*} ZABRA_CHECK_START=yes within 30 ${as_owner[@]+"${as_owner[@]}"} "$ZOOBINDIR/zabra" server "$config" 2>&1 </dev/null)
+    case $? in
+        0) ;;
+        # A restart may be the cure for a machine that lacks the time or the memory for a second JVM.
+        137) echo "Warning: the test of the next start was killed, or took more than 30 seconds." >&2 ;;
+        *) echo "${said:-Java has ended without a message.}" ;;
+    esac
 }
 
 # What a server answers to srvr at HOST PORT, or Bash's error.
@@ -383,7 +329,7 @@ case $verb in
         start_foreground
         ;;
     stop) stop ;;
-    restart) has_config && prepare && stop && start ;;
+    restart) has_config && prepare && stop_for_restart && start ;;
     reload) has_config && exec "$ZOOBINDIR/zabra" reload "$config" "${@:3}" ;;
     status) status ;;
     version)

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# What `check` and `server --check` test before Java starts: the environment files, and the flags that their JVM does not get.
+# What `check`, `server --check` and a restart test before Java starts: the environment files, and the flags that their JVM
+# does not get.
 : "${home:?}" "${checking:?}" "${text:?}"
 # bin/zabra sets these before it calls the functions that read them.
 : "${files:-}" "${java_home:-}" "${theirs:-}"
@@ -10,15 +11,16 @@ refuse() {
     export ZABRA_CHECK_PROBLEMS+=$1$'\n'
 }
 
-# denied TEXT: the same for a missing permission. Any user may run `server --check`, so it only warns.
+# denied TEXT: the same for a missing permission. Any user may run `server --check`, so it only warns, unless a script
+# runs it as the server's user.
 denied() {
-    if [ "$checking" = installation ]; then refuse "$1"; else echo "warning: this user could not start the server here: $1" >&"$text"; fi
+    if [[ $checking == installation || -n ${ZABRA_CHECK_AS_SERVER:-} ]]; then refuse "$1"; else echo "warning: this user could not start the server here: $1" >&"$text"; fi
 }
 
 # warn TEXT: for what the check cannot vouch. It changes no exit code.
 warn() {
     export ZABRA_CHECK_WARNINGS+=$1$'\n'
-    [ "$checking" = installation ] || echo "warning: $1" >&"$text"
+    [ "$checking" != configuration ] || echo "warning: $1" >&"$text"
 }
 
 # untried FLAG TEST: the check's JVM runs without this flag.
@@ -59,11 +61,11 @@ warn_of_character() {
     [ "$checking" != installation ] || echo "zabra: $warning" >&2
 }
 
-# read_environment DIRECTORY: prints the output of exports.sh. It stops at the line `end`, because a program that the
+# read_environment DIRECTORY CONFIG: prints the output of exports.sh. It stops at the line `end`, because a program that the
 # environment files have started may keep the pipe open.
 read_environment() {
     {
-        ZOOCFGDIR=$1 ZOOBINDIR=$home/bin "$BASH" -p "$home/bin/launcher/exports.sh" "$begin" 3>&2 || true
+        ZOOCFGDIR=$1 ZOOBINDIR=$home/bin "$BASH" -p "$home/bin/launcher/exports.sh" "$begin" "$2" "$checking" 3>&2 || true
         printf '\n%s\n' "$end"
     } | LC_ALL=C sed "/^$end\$/q"
 }
@@ -82,7 +84,8 @@ warn_of_complaints() {
     done
 }
 
-# Puts the variables that zkServer.sh would give a server into `exports`, as commands. In a function they would stay local.
+# server_environment CONFIG: puts the variables that zkServer.sh would give a server into `exports`, as commands. In a
+# function they would stay local.
 server_environment() {
     local file said begin='# zabra: exports' end='# zabra: end' directory=${ZOOCFGDIR:-}
     exports=
@@ -106,7 +109,7 @@ server_environment() {
         warn_of_character "$file" "a no-break space" $'\xc2\xa0|\xe2\x80(\xaf|\x87)|(^|[ -~])\xa0' "Type a plain space there."
         directory=${file%/*}
     done
-    said=$(read_environment "$directory")
+    said=$(read_environment "$directory" "$1")
     [[ $said == *$'\n'$begin$'\n'* ]] ||
         refuse "an environment file${directory:+ in $directory} ends the script, so zkServer.sh would start no server."
     warn_of_complaints "${said%%$'\n'"$begin"$'\n'*}"
@@ -123,6 +126,7 @@ warn_of_agents() {
         case $flag in
             -agentlib:jdwp* | -Xrunjdwp*) untried "$flag" "that it starts" ;;
             -javaagent:* | -agentpath:* | -agentlib:* | -Xrun*)
+                export ZABRA_CHECK_AGENTS+=${flag%%=*}$'\n'
                 untried "${flag%%=*}" "that it starts, and that the agent works. An agent for an older Java can end the JVM"
                 ;;
         esac
@@ -144,6 +148,7 @@ verify_flags() {
                 ;;
             "$jmx".port=* | "$jmx".rmi.port=* | "$jmx".local.port=*)
                 [[ ${flag#*=} =~ ^[0-9]{1,5}$ && $((10#${flag#*=})) -le 65535 ]] || refuse "$flag: this is no port."
+                export ZABRA_CHECK_FLAGS+=$flag$'\n'
                 untried "$flag" "that it can open the port, and that your monitor can connect"
                 ;;
         esac

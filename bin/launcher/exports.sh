@@ -1,15 +1,33 @@
 # shellcheck shell=bash
-# A Bash of its own runs this file for a check. It prints the errors of the environment files, the line in its argument, and
-# the commands that export the server's variables. What the files print goes to descriptor 3.
-zabra_line=$1
-shift
+# A Bash of its own runs this file for a check: exports.sh LINE CONFIG KIND-OF-CHECK. It prints the errors of the environment
+# files, the line, and the commands that export the server's variables. What the files print goes to descriptor 3.
+zabra_line=$1 zabra_config=$2 zabra_checking=$3
+set --
 # shellcheck source=bin/launcher/shell.sh
 . "$ZOOBINDIR/launcher/shell.sh"
 # shellcheck source=/dev/null
 . "$ZOOBINDIR/zkEnv.sh" 2>&1 >&3
 # shellcheck source=bin/launcher/shell.sh
 . "$ZOOBINDIR/launcher/shell.sh"
-zabra_merge_flags
+
+# Sets `zabra_failure` to the reason why the running server could not start again in the way in which it was started.
+try_start() {
+    # shellcheck source=bin/launcher/start.sh
+    . "$ZOOBINDIR/launcher/start.sh"
+    complete_flags
+    if [ "$zabra_checking" != installation ]; then
+        return
+    elif running >/dev/null; then
+        zabra_failure=$(start_problem)
+    elif [ "$(id -u)" = 0 ]; then
+        # shellcheck source=bin/launcher/user.sh
+        zabra_failure=$(. "$ZOOBINDIR/launcher/user.sh" && service_problem)
+    fi
+}
+
+zabra_failure=
+config=$zabra_config try_start
+export ZABRA_START_PROBLEM=$zabra_failure
 zabra_names=$(zabra_exported_names) || exit
 printf '\n%s\n' "$zabra_line"
 zabra_quote="'\"'\"'"

@@ -91,7 +91,8 @@ trim_flags() {
 # command_flags COMMAND: the heap, the collector and the compilers.
 command_flags() {
     case $1 in
-        server)
+        # A check gets the flags of the server, because it reads the whole state, and some flags fail only together.
+        server | check)
             # The drop-in image sets it. A java.env could overwrite it in SERVER_JVMFLAGS.
             [ -z "${ZABRA_DEFAULT_ADMIN_ADDRESS:-}" ] || chosen '-Dzookeeper.admin.serverAddress=*' ||
                 flags+=("-Dzookeeper.admin.serverAddress=$ZABRA_DEFAULT_ADMIN_ADDRESS")
@@ -102,11 +103,6 @@ command_flags() {
             collector_chosen || collector_flags
             compiler_flags
             trim_flags
-            ;;
-        # A check may have to read a server's whole state. Some flags fail only with the server's collector.
-        check)
-            heap_flags
-            collector_chosen || collector_flags
             ;;
         # The heap decides which cache a server needs.
         aot)
@@ -142,7 +138,6 @@ command_flags() {
 full_heap_flags() {
     local stream
     export FULL_HEAP="the heap is full. Raise it, for example with CLIENT_JVMFLAGS=-Xmx4g"
-    [[ $1 != check ]] || FULL_HEAP="the heap is full. Raise ZK_SERVER_HEAP, or -Xmx in SERVER_JVMFLAGS"
     flags+=('-XX:OnOutOfMemoryError=printenv FULL_HEAP >&2')
     if [[ " $* " == *" --json "* ]]; then
         export FULL_HEAP_JSON="{\"error\":\"FAILED\",\"message\":\"$FULL_HEAP\"}"
@@ -169,12 +164,12 @@ output_flags() {
 own_flags() {
     local flag natives
     flags=(
-        # After an OutOfMemoryError any thread may be gone; a supervisor starts the process again.
-        -XX:+ExitOnOutOfMemoryError
         # Netty and snappy have native parts, JCTools and Netty use Unsafe: the JVM would warn at each start.
         --enable-native-access=ALL-UNNAMED
         --sun-misc-unsafe-memory-access=allow
     )
+    # After an OutOfMemoryError any thread may be gone; a supervisor starts the process again.
+    [ "$1" = check ] || flags+=(-XX:+ExitOnOutOfMemoryError)
     # Else they are unpacked into the directory for temporary files, where a careful machine lets nothing run.
     if [ -d "$home/native" ]; then
         natives=$home/native
@@ -188,5 +183,5 @@ own_flags() {
     # A server's standard output is its log.
     [[ $1 == server && -z $checking ]] || output_flags
     # Not for dev: its servers get its flags.
-    [[ $1 == server || $1 == dev ]] || full_heap_flags "$@"
+    [[ $1 == server || $1 == dev || $1 == check ]] || full_heap_flags "$@"
 }

@@ -91,16 +91,29 @@ harmless_flags() {
                 [ -z "$checking" ] || chosen "$jmx.authenticate=false" ||
                     kept+=("${flag%%=*}=0" "$jmx.host=127.0.0.1" "$jmx.password.toHashes=false")
                 ;;
-            -javaagent:* | -agentpath:* | -agentlib:jdwp* | -Xrunjdwp* | "$jmx".host=*) ;;
+            -javaagent:* | -agentpath:* | -agentlib:jdwp* | -Xrunjdwp* | "$jmx".host=* | -Dcom.sun.management.config.file=*) ;;
             # These write no file, and nothing into the output.
             -Xlog:disable | -Xlog:*:stderr | -Xlog:*:stderr:*) kept+=("$flag") ;;
             -Xlog* | -XX:StartFlightRecording* | -XX:+AlwaysPreTouch) ;;
             # They would print into the output.
             -verbose* | -XX:+Print*) ;;
-            -Xms* | -XX:+UseLargePages | -Dlogback.configurationFile=*) [ -z "$checking" ] || kept+=("$flag") ;;
+            # The running server may hold the memory that a restart will set free.
+            -Xms*) [ -z "$checking" ] || { [ "$checking" = start ] && reserves_memory; } || kept+=("$flag") ;;
+            -XX:+UseLargePages | -Dlogback.configurationFile=*) [ -z "$checking" ] || kept+=("$flag") ;;
             *) kept+=("$flag") ;;
         esac
     done
+}
+
+# Whether a JVM takes its initial heap from the machine at once: with ZGC, or on a Linux that never overcommits.
+reserves_memory() {
+    chosen -XX:+UseZGC || [ "$(cat /proc/sys/vm/overcommit_memory 2>/dev/null)" = 2 ]
+}
+
+# Whether flags stand in a file or in quotes. drop_server_flags cannot remove those that take the server's ports or memory.
+has_hidden_flags() {
+    local own="${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+    [[ $own == *[\"\']* || " $own ${more[*]:-}" =~ [[:space:]](@|-XX:VMOptionsFile=|-XX:Flags=) ]]
 }
 
 # collect_flags COMMAND

@@ -1,13 +1,7 @@
 # shellcheck shell=bash
 # Chooses the user of a server that root starts with zkServer.sh: change_user. See decision 0171.
-: "${config:?}" "${verb:?}" "${zabra_unreadable?}" "${zabra_caller_home?}" "${zabra_caller_cache?}"
-
-# unwritable PATH: names the path if the owner can neither write nor create it.
-unwritable() {
-    local path=$1
-    while [ ! -e "$path" ]; do path=$(dirname "$path"); done
-    "${as_owner[@]}" test -w "$path" || echo "cannot write $1"
-}
+# For root's check, it tests the user of a running service: service_problem.
+: "${config:?}"
 
 # Names the files that the owner cannot use. Those in version-2 show who has run the server so far.
 file_problems() {
@@ -15,18 +9,14 @@ file_problems() {
     for directory in "$(setting dataDir)" "$(setting dataLogDir)"; do
         [ -n "$directory" ] || continue
         directory+=/version-2
-        unwritable "$directory"
+        can_write "$directory" || echo "cannot write $directory"
         # shellcheck disable=SC2012
         newest=$(ls -t "$directory"/log.* 2>/dev/null | sed -n 1p)
-        [ -z "$newest" ] || unwritable "$newest"
+        [ -z "$newest" ] || can_write "$newest" || echo "cannot write $newest"
         # shellcheck disable=SC2016
         "${as_owner[@]}" "$BASH" -p -c 'for file in "$0"/log.* "$0"/snapshot.* "$0"/*Epoch "$0"/zabra.lock; do
             [ -r "$file" ] || [ ! -e "$file" ] || echo "cannot read $file"; done' "$directory"
     done
-    [ "$verb" != start-foreground ] || return 0
-    unwritable "$(pid_file)"
-    # If the whole directory is closed, start() chooses another one, or the check reports it.
-    [ -n "$(unwritable "$ZOO_LOG_DIR")" ] || unwritable "$(USER=${USER:-$owner} output_file)"
 }
 
 # Names the server's ports that only root may open.
@@ -50,33 +40,49 @@ port_problems() {
 # and reads the keys, the JAAS file and the settings of the log.
 check_problem() {
     local said
-    if said=$(within 60 "$@" "$ZOOBINDIR/zabra" server --check --set config.strict=false "$config" 2>&1 </dev/null); then
-        printf '%s\n' "$said" | sed -n 's/.*could not start the server here: //p'
-    elif [ $? != 137 ]; then
-        # A check that has run out of time says nothing about the user.
-        printf '%s\n' "$said" | grep -v $'^\t' | tail -n 1
-    fi
+    said=$(ZABRA_CHECK_AS_SERVER=yes within 60 "$@" "$ZOOBINDIR/zabra" server --check --set config.strict=false "$config" 2>&1 </dev/null)
+    # A check that has run out of time says nothing about the user.
+    case $? in 0 | 137) ;; *) printf '%s\n' "$said" | grep -v $'^\t' | sed -n '$s/^\(zabra: \)\{0,1\}//p' ;; esac
 }
 
-# Prints why root can run this server and the owner cannot. Prints nothing if the owner can.
-owner_problem() (
-    prepare 2>/dev/null
-    problem=$(file_problems; port_problems)
+# owner_problem [PROBLEMS]: prints why root can run this server and the owner cannot. Prints nothing if the owner can.
+owner_problem() {
+    local problem
+    problem=$(file_problems)
+    problem=${problem:-${1:-}}
     if [ -z "$problem" ]; then
-        # A server in the foreground can do without a log file.
-        [ "$verb" != start-foreground ] || unset ZOO_LOG_DIR
         problem=$(check_problem "${as_owner[@]}")
         # A mistake that also stops root must not leave files of root behind.
         [[ -z $problem || -z $(check_problem env) ]] || problem=
     fi
     echo "${problem%%$'\n'*}"
+}
+
+# The setpriv of BusyBox cannot change the user.
+can_change_user() { [[ $(setpriv --help 2>&1) == *--reuid* ]]; }
+
+# Prints why the running server could not start again with its present user and groups. A service keeps that user.
+service_problem() (
+    local pid ids problem
+    read -r pid 2>/dev/null <"$(setting dataDir)/version-2/zabra.lock" && is_this_server "$(command_line "$pid")" || return 0
+    # The real user, the real group, and the further groups.
+    # shellcheck disable=SC2207
+    ids=($(sed -nE 's/^[UG]id:.([0-9]+).*/\1/p; s/^Groups:.//p' "/proc/$pid/status" 2>/dev/null))
+    [ "${ids[0]:-0}" != 0 ] && can_change_user || return 0
+    as_owner=(setpriv --reuid "${ids[0]}" --regid "${ids[1]}" --groups "$(IFS=, && echo "${ids[*]:1}")")
+    # Root may check with a release that is not installed yet.
+    "${as_owner[@]}" test -e "$ZOOBINDIR/zabra" || return 0
+    # A server in the foreground can do without a log file.
+    unset ZOO_LOG_DIR
+    problem=$(owner_problem)
+    [ -z "$problem" ] || echo "The server runs as user $("${as_owner[@]}" id -un), who could not start it again: $problem"
 )
 
 # A server of root makes files that the owner of the data cannot write later. So that owner runs it, if the owner can.
 change_user() {
     local owner data as_owner problem
-    # The setpriv of BusyBox cannot change the user.
-    [[ -z $zabra_unreadable && $(setpriv --help 2>&1) == *--reuid* ]] || return 0
+    : "${verb:?}" "${zabra_unreadable?}" "${zabra_caller_home?}" "${zabra_caller_cache?}"
+    [ -z "$zabra_unreadable" ] && can_change_user || return 0
     data=$(setting dataDir)
     owner=$(stat -L -c %U "$data" 2>/dev/null)
     case $owner in '' | root | UNKNOWN) return 0 ;; esac
@@ -88,7 +94,17 @@ change_user() {
     as_owner+=(setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups)
     # Process 1 of a container ignores a signal that it does not handle.
     trap 'exit 143' TERM
-    problem=$(owner_problem)
+    problem=$(
+        prepare 2>/dev/null
+        problem=$(port_problems)
+        if [ "$verb" = start-foreground ]; then
+            # A server in the foreground can do without a log file.
+            unset ZOO_LOG_DIR
+        else
+            problem=${problem:-$(start_problem)}
+        fi
+        owner_problem "$problem"
+    )
     if [ -n "$problem" ]; then
         echo "Running as root. User $owner owns $data, but cannot run this server: $problem" >&2
         return 0
@@ -96,7 +112,7 @@ change_user() {
     echo "Running as $owner, who owns $data" >&2
     if [ "$verb" = restart ]; then
         # The old server may be root's.
-        stop || exit
+        (prepare 2>/dev/null && stop_for_restart) || exit
         verb=start
     fi
     ZABRA_ENV_READ=yes exec "${as_owner[@]}" "$ZOOBINDIR/zkServer.sh" "$verb" "$config"

@@ -95,8 +95,8 @@ tell_of_takeover() {
     esac
     # As the service would start: the check runs the environment files.
     if ! said=$(timeout -k 10 120 chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper \
-        ZOOCFGDIR="$conf" ZOO_LOG_DIR=/var/log/zookeeper /usr/lib/zabra/bin/zabra server --check "$conf/zoo.cfg" 2>&1) ||
-        echo "$said" | grep -q 'could not start the server'; then
+        ZOOCFGDIR="$conf" ZOO_LOG_DIR=/var/log/zookeeper ZABRA_CHECK_AS_SERVER=yes \
+        /usr/lib/zabra/bin/zabra server --check "$conf/zoo.cfg" 2>&1); then
         echo "zabra: the server may not start. The check of its configuration says:"
         echo "$said"
     fi

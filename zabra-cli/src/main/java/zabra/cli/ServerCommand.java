@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.launcher.ForegroundServer;
 import zabra.cli.launcher.LogSettings;
+import zabra.cli.launcher.ServerJars;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
@@ -49,6 +50,9 @@ import zabra.tools.check.ConfigSummary;
             "  zabra server --set dataDir=/tmp/z --set clientPort=2181"
         })
 final class ServerCommand extends Subcommand {
+    /** The scripts set this variable if they run the check as the server's user. */
+    private static final boolean AS_SERVER = System.getenv("ZABRA_CHECK_AS_SERVER") != null;
+
     private static final String NO_START = "this user could not start the server here: ";
 
     /** For the help. */
@@ -105,6 +109,10 @@ final class ServerCommand extends Subcommand {
                     ForegroundServer.run(file, overrides, untilEof, report.err(), problems),
                     problems);
         }
+        Optional<String> damaged = ServerJars.findDamaged();
+        if (damaged.isPresent()) {
+            return refuse(damaged.get());
+        }
         LoadedConfig loaded =
                 ForegroundServer.read(
                         ConfigReader.ofThisProcess().strict(),
@@ -140,7 +148,7 @@ final class ServerCommand extends Subcommand {
         PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(this::warn);
         loaded.settings().forEach(report::say);
         for (JvmFiles.Problem problem : JvmFiles.ofCheck(System.getenv())) {
-            if (!problem.ofThisUser()) {
+            if (!problem.ofThisUser() || AS_SERVER) {
                 return refuse(problem.text());
             }
             warn(NO_START + problem.text());
@@ -197,6 +205,8 @@ final class ServerCommand extends Subcommand {
                             : problem.cause().getMessage();
             if (problem.step() == Step.ADDRESSES) {
                 warn("the server could not start on this machine: " + text);
+            } else if (AS_SERVER) {
+                return Optional.of(text);
             } else if (problem.step() == Step.DIRECTORIES) {
                 warn(NO_START + text);
             } else if (problem.cause() instanceof AccessDeniedException

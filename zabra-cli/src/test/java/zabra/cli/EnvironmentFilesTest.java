@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +51,8 @@ final class EnvironmentFilesTest {
             Files.createDirectories(home.resolve(each));
         }
         Files.createFile(home.resolve("lib/a.jar"));
+        new JarOutputStream(Files.newOutputStream(home.resolve("agent.jar")), new Manifest())
+                .close();
         Scripts.install(home, userScripts().toArray(String[]::new));
         write("jre/release", "JAVA_VERSION=\"25.0.3\"");
         write("conf/zoo.cfg", "dataDir=" + home + "/data\nclientPort=2181");
@@ -142,7 +146,8 @@ final class EnvironmentFilesTest {
                     """
                     exit 0                                         | ends the script
                     JVMFLAGS=-javaagent:none.jar=7071              | cannot read none.jar
-                    JVMFLAGS=-javaagent:jre/release=7071:none.yaml | cannot read none.yaml
+                    JVMFLAGS=-javaagent:agent.jar=7071:none.yaml   | cannot read none.yaml
+                    JVMFLAGS=-javaagent:jre/release                | jre/release is damaged
                     JMXPORT=many                                   | no port
                     JMXPORT=9 JMXAUTH=true                         | Password file
                     ZK_SERVER_HEAP=1g                              | Invalid maximum heap size
@@ -159,7 +164,7 @@ final class EnvironmentFilesTest {
 
     @Test
     void theCheckTakesNoPortOrFileOfTheRunningServer() throws Exception {
-        write("conf/java.env", "JMXPORT=9 JVMFLAGS='-javaagent:jre/release -Xloggc:gc.log'");
+        write("conf/java.env", "JMXPORT=9 JVMFLAGS='-javaagent:agent.jar -Xloggc:gc.log'");
         assertThat(javaCommand(CHECK)).doesNotContain("port=", "javaagent", "gc.log");
     }
 
@@ -587,7 +592,7 @@ final class EnvironmentFilesTest {
     void eachFlagThatTheCheckLeavesOutIsTriedApartOrAWarning() throws Exception {
         List<String> untried =
                 List.of(
-                        "-javaagent:jre/release",
+                        "-javaagent:agent.jar",
                         "-agentpath:jre/release",
                         "-agentlib:jdwp=server=y",
                         "-XX:StartFlightRecording",

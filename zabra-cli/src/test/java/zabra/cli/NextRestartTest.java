@@ -140,6 +140,33 @@ final class NextRestartTest {
     }
 
     @Test
+    void afterAFailedCheckTheStatusSaysNoUntilACheckPasses() throws Exception {
+        Path draft = Files.copy(file, home.resolve("draft.cfg"));
+        try (var _ = start()) {
+            LocalTarget server = LocalTarget.of(new DataLocation(file, null));
+            server.noteFlags(failed(draft));
+            assertThat(awaitStatus(GOOD)).doesNotContain("restart-fails");
+
+            server.noteFlags(failed(file));
+            assertThat(awaitStatus("has found data-memory")).contains("\"mayStop\":\"no\"");
+            // Neither check has read what the server would read.
+            assertThat(Run.of("check", draft.toString()).out())
+                    .contains("has not taken the result")
+                    .doesNotContain("Run zabra check");
+            assertThat(Run.of("check", "--set", "maxClientCnxns=7", file.toString()).code())
+                    .isOne();
+
+            assertThat(Run.of("check", file.toString()).code()).isZero();
+            awaitStatus(GOOD);
+        }
+    }
+
+    private static NextFlags failed(Path checked) {
+        return NextFlags.NONE.with(
+                new NextFlags.Result(checked.toString(), List.of("data-memory")));
+    }
+
+    @Test
     void aNewPasswordInAFlagHasNoProof() throws Exception {
         Path jaas =
                 Files.writeString(
@@ -197,6 +224,9 @@ final class NextRestartTest {
                                             .out()
                                             .contains("add --accept=restart-unknown\n")))
                     .isTrue();
+            assertThat(Run.of("check", file.toString()).out())
+                    .contains("cannot tell the server its result", "offers no local access")
+                    .doesNotContain("Run zabra check");
         }
     }
 

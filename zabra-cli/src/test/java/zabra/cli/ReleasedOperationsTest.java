@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import zabra.admin.operations.Call;
 import zabra.admin.operations.Operations;
 import zabra.admin.reports.NextFlags;
+import zabra.admin.verdict.Findings;
 import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.json.JsonReader;
@@ -168,6 +169,22 @@ final class ReleasedOperationsTest {
         assertThat(servers.ask(2, "myid").strip()).isEqualTo("{\"id\":2}");
         assertThat(servers.ask(2, "bkupx0000060")).isEqualTo("bkup is only for zabra backup.\n");
         assertFields(JsonReader.read(servers.ask(2, "safe")), FACTS);
+    }
+
+    /** A check recognizes this advice of a server, and replaces it. */
+    @Test
+    void theAdviceToRunACheckKeepsItsText() {
+        assertThat(Findings.CHECK_THERE)
+                .isEqualTo(
+                        "Run zabra check zoo.cfg on its machine, as the server's user. That check"
+                                + " tries the next process. Without local access, add"
+                                + " --accept=restart-unknown. If nobody meant the change, take it"
+                                + " back.");
+        assertThat(Findings.CHECK_AGAIN)
+                .isEqualTo(
+                        "Run zabra check zoo.cfg on its machine, as the server's user, and correct"
+                                + " what that check reports. This finding stays until the check"
+                                + " passes.");
     }
 
     /** Release 0.8.0 writes this path. A check and its server may be of different releases. */

@@ -203,6 +203,7 @@ final class ServerScriptTest {
     @Test
     void restartGivesUpOnAServerThatDoesNotStop() throws Exception {
         configure("member.stopWaitSeconds=1");
+        install("exit 0");
         Files.writeString(home.resolve("conf/java.env"), "sleep() { :; }\n");
         Process server = pretendServer("trap '' TERM; echo $$; read -r line");
         try {
@@ -216,6 +217,33 @@ final class ServerScriptTest {
         } finally {
             server.destroyForcibly().waitFor();
         }
+    }
+
+    /** The pid file belongs to root, and lies in a directory with this owner and mode. */
+    @ParameterizedTest
+    @CsvSource({"nobody, 755, 0", "root, 755, 1", "root, 1777, 1"})
+    void restartStopsTheServerOnlyIfItCanWriteThePidFile(String owner, int mode, int code)
+            throws Exception {
+        assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
+        install(
+                "[ -n \"$ZABRA_CHECK_START\" ] ||"
+                        + " exec bash -c 'exec -a \"zabra.cli.Main server\" /bin/sleep 300'");
+        Files.writeString(home.resolve("conf/java.env"), "ZOOPIDFILE=" + directory + "/run/pid\n");
+        String script = " setpriv --reuid nobody --clear-groups my*/bin/zkServer.sh ";
+        assertThat(
+                        shell(
+                                "mkdir data run; chown nobody data run; chmod -R a+rX .;"
+                                        + script
+                                        + "start"))
+                .isZero();
+        Path file = directory.resolve("run/pid");
+        long pid = Long.parseLong(Files.readString(file).strip());
+
+        assertThat(shell("chown root run/pid; chown %s run; chmod %d run".formatted(owner, mode)))
+                .isZero();
+        assertThat(shell(script + "restart")).isEqualTo(code);
+        assertThat(ProcessHandle.of(pid).flatMap(old -> old.info().command()).isPresent())
+                .isEqualTo(code != 0);
     }
 
     /** Stands for a server that opens its port some time after its start. */

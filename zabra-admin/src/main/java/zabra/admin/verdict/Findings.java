@@ -10,6 +10,20 @@ import zabra.admin.survey.MemberStatus;
 /** The findings that {@code zabra check} and {@code zabra status} both make, and their wording. */
 public final class Findings {
 
+    /**
+     * The advice of a server that only a check can tell more. A check replaces this advice, so
+     * servers and commands of all releases must have the same text.
+     */
+    public static final String CHECK_THERE =
+            "Run zabra check zoo.cfg on its machine, as the server's user. That check tries the"
+                    + " next process. Without local access, add --accept=restart-unknown. If nobody"
+                    + " meant the change, take it back.";
+
+    /** The same after a failed check. */
+    public static final String CHECK_AGAIN =
+            "Run zabra check zoo.cfg on its machine, as the server's user, and correct what that"
+                    + " check reports. This finding stays until the check passes.";
+
     private Findings() {}
 
     /** For a server that is not {@link MemberStatus#isReachable}. */
@@ -150,6 +164,11 @@ public final class Findings {
     public static Finding versionsDiffer(Collection<String> versions) {
         return FindingKind.ENSEMBLE_VERSIONS.found(
                 "The servers are of different versions: " + String.join(", ", versions) + ".");
+    }
+
+    public static Finding restartFails(String why, String remedy) {
+        return FindingKind.RESTART_FAILS.found(
+                "A restart would fail: " + why + (why.endsWith(".") ? "" : "."), remedy);
     }
 
     public static Finding restartUnknown(String why, String remedy) {

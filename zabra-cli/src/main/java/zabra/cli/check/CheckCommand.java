@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -17,7 +18,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.launcher.LogSettings;
+import zabra.cli.launcher.ServerJars;
 import zabra.cli.terminal.Durations;
+import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.PeerAddress;
@@ -57,6 +60,9 @@ import zabra.tools.data.BackupTool;
         })
 public final class CheckCommand extends Subcommand {
     static final Pattern ADDRESSES = Pattern.compile("[^/]+:\\d+(,[^/]+:\\d+)*");
+
+    private static final String FULL_HEAP =
+            "the heap is full. Raise ZK_SERVER_HEAP, or -Xmx in SERVER_JVMFLAGS";
 
     /** What an argument may be. */
     enum Kind {
@@ -121,6 +127,14 @@ public final class CheckCommand extends Subcommand {
 
     @Override
     protected int run() throws IOException {
+        try {
+            return check();
+        } catch (OutOfMemoryError e) {
+            return fail("zabra: ", Failure.failed(FULL_HEAP), 1);
+        }
+    }
+
+    private int check() throws IOException {
         Kind checked = kind();
         refuse(
                 connection.hasIdentity()
@@ -148,11 +162,7 @@ public final class CheckCommand extends Subcommand {
                 switch (checked) {
                     case CONFIG -> {
                         refuse(log != null, "--log", "the configuration says where the log is");
-                        Path file = Path.of(subject);
-                        LogSettings.check(file)
-                                .ifPresent(problem -> preflight.addLogProblem(file, problem));
-                        yield preflight.checkConfig(
-                                file, overrides, offline, LogSettings.describe(file));
+                        yield checkConfig(preflight, Path.of(subject));
                     }
                     case DATA -> {
                         refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
@@ -172,6 +182,15 @@ public final class CheckCommand extends Subcommand {
             found.print(report.out());
         }
         return found.passed() ? 0 : 1;
+    }
+
+    private CheckReport checkConfig(Preflight preflight, Path file) {
+        Optional<String> damaged = ServerJars.findDamaged();
+        if (damaged.isPresent()) {
+            return preflight.refuseProgram(damaged.get(), file, overrides, offline);
+        }
+        LogSettings.check(file).ifPresent(problem -> preflight.addLogProblem(file, problem));
+        return preflight.checkConfig(file, overrides, offline, LogSettings.describe(file));
     }
 
     private Kind kind() {

@@ -6,6 +6,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.admin.findings.FindingKind;
@@ -46,6 +47,13 @@ public final class ForegroundServer {
             boolean untilEof,
             PrintWriter err,
             List<String> problems) {
+        Optional<String> missing = ServerJars.findMissing();
+        if (missing.isPresent()) {
+            // The log itself may lack its classes.
+            err.println("zabra: " + missing.get());
+            problems.add(missing.get());
+            return ServerExit.FAILED.number();
+        }
         RunningServer running = RunningServer.announced();
         disableNettyRecording();
         try {

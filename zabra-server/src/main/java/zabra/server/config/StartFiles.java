@@ -105,30 +105,14 @@ public final class StartFiles {
                         name -> Matcher.quoteReplacement(System.getProperty(name.group(1), "")));
     }
 
-    /** The Java runtime and the jars of this process. */
-    public static List<Path> program() {
-        return Stream.concat(
-                        Stream.of(
-                                        "/bin/java",
-                                        "/lib/modules",
-                                        "/lib/server/" + System.mapLibraryName("jvm"))
-                                .map(System.getProperty("java.home")::concat),
-                        Stream.of(
-                                System.getProperty("java.class.path", "")
-                                        .split(File.pathSeparator, -1)))
-                .map(File::new)
-                .filter(File::canRead)
-                .map(File::toPath)
-                .toList();
-    }
-
     public static List<Path> changed(Map<Path, String> before, Map<Path, String> now) {
         return now.keySet().stream()
                 .filter(file -> !Objects.equals(now.get(file), before.get(file)))
                 .toList();
     }
 
-    private static Map<Path, String> checksums(Stream<Path> files) {
+    /** The checksums of small files. */
+    public static Map<Path, String> checksums(Stream<Path> files) {
         Map<Path, String> sums = new LinkedHashMap<>();
         files.forEach(file -> sums.put(file, checksum(file, text -> text)));
         return sums;

@@ -18,9 +18,9 @@ import zabra.server.data.OwnerProcess;
  * bin/zabra does the same for the agents in Zabra's own flags.
  *
  * @param process the process's directory in {@code /proc}
- * @param warned the warnings of bin/zabra
+ * @param own the agents in Zabra's flags, without their options
  */
-record AgentCheck(Path process, String warned, CheckReport report) {
+record AgentCheck(Path process, List<String> own, CheckReport report) {
     /** The JVM reads flags from these variables, and its command line does not show them. */
     private static final Pattern VARIABLE =
             Pattern.compile("(?s)(?:JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS)=(.*)");
@@ -45,7 +45,7 @@ record AgentCheck(Path process, String warned, CheckReport report) {
                 collect(words(variable.group(1)), FILE_DEPTH, untried, unread);
             }
         }
-        untried.removeIf(agent -> warned.contains("has not tried " + agent + ". "));
+        own.forEach(untried::remove);
         for (String agent : untried) {
             warn(
                     ("%s has the agent %s, and the check has not tried it on this Java. Before you"

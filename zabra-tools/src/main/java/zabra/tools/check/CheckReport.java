@@ -69,6 +69,11 @@ public final class CheckReport {
         }
     }
 
+    /** The ids of the blocking findings. */
+    List<String> blockers() {
+        return ids(Severity.BLOCKER).stream().distinct().toList();
+    }
+
     boolean hasBlockers() {
         return !ids(Severity.BLOCKER).isEmpty();
     }

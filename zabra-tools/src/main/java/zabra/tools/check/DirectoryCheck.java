@@ -147,6 +147,15 @@ final class DirectoryCheck {
                     missing();
                 }
                 return;
+            } catch (OutOfMemoryError e) {
+                // This thread has held the whole tree, so the heap is free again.
+                report.add(
+                        FindingKind.DATA_MEMORY.found(
+                                "The data does not fit into a heap of "
+                                        + (Runtime.getRuntime().maxMemory() >> 20)
+                                        + " MiB, so the server would not start.",
+                                "Raise ZK_SERVER_HEAP, or -Xmx in SERVER_JVMFLAGS."));
+                return;
             } catch (StorageException e) {
                 if (!triesAgain(attempt)) {
                     reportRefused(e);

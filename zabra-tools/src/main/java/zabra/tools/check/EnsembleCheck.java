@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
@@ -43,6 +44,9 @@ final class EnsembleCheck {
 
     private CheckReport report = new CheckReport();
 
+    /** See {@link #replaceCheckAdvice}. */
+    private Optional<String> checkAdvice = Optional.empty();
+
     /**
      * @param configured the members in {@code zoo.cfg}; empty without one, or for a standalone
      *     server
@@ -53,6 +57,24 @@ final class EnsembleCheck {
         this.running = running;
         this.configured = configured;
         this.allMustServe = allMustServe;
+    }
+
+    /**
+     * The server of the checked file may advise the very check that runs now.
+     *
+     * @param advice replaces that advice. If it is empty, the report leaves out the finding
+     */
+    void replaceCheckAdvice(Optional<String> advice) {
+        checkAdvice = advice;
+    }
+
+    private Optional<Finding> withoutCheckAdvice(Finding found, Judge judge) {
+        boolean advisesThisCheck =
+                Set.of(Findings.CHECK_THERE, Findings.CHECK_AGAIN).contains(found.remedy())
+                        && ownServers(judge).anyMatch(own -> found.servers().contains(own.sid()));
+        return advisesThisCheck
+                ? checkAdvice.map(advice -> found.saying(found.text(), advice))
+                : Optional.of(found);
     }
 
     /** Adds the findings about these servers to the report. */
@@ -78,7 +100,9 @@ final class EnsembleCheck {
                         .filter(target -> target.isOwn() && !allMustServe)
                         .flatMapToLong(target -> target.sid().stream())
                         .findFirst();
-        each = new StopCheck(judge, headings, report).check(own, notes(judge));
+        each =
+                new StopCheck(judge, headings, one -> withoutCheckAdvice(one, judge), report)
+                        .check(own, notes(judge));
     }
 
     /**
@@ -104,16 +128,20 @@ final class EnsembleCheck {
 
     /** Whether the server of the checked file serves, proves its changes, and has this finding. */
     private boolean ownHasFound(Judge judge, FindingKind kind) {
+        return ownServers(judge)
+                .filter(one -> one.mode() != MemberStatus.Mode.SEARCHING)
+                .flatMap(one -> one.facts().stream())
+                .anyMatch(facts -> facts.provesChanges() && facts.hasFound(kind));
+    }
+
+    /** The answer of the checked file's server. */
+    private Stream<MemberStatus> ownServers(Judge judge) {
         List<String> own =
                 servers.stream()
                         .filter(one -> one.target().isOwn())
                         .map(one -> one.status().address())
                         .toList();
-        return judge.servers().stream()
-                .filter(one ->
-                        own.contains(one.address()) && one.mode() != MemberStatus.Mode.SEARCHING)
-                .flatMap(one -> one.facts().stream())
-                .anyMatch(facts -> facts.provesChanges() && facts.hasFound(kind));
+        return judge.servers().stream().filter(one -> own.contains(one.address()));
     }
 
     private void inspect(List<ServerProbe> serving, Judge judge) {

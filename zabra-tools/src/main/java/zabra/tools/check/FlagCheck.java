@@ -29,7 +29,7 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
     void check(OwnerProcess zooKeeper) {
         new AgentCheck(
                         Path.of("/proc", Long.toString(zooKeeper.pid())),
-                        System.getenv().getOrDefault("ZABRA_CHECK_WARNINGS", ""),
+                        System.getenv().getOrDefault("ZABRA_CHECK_AGENTS", "").lines().toList(),
                         report)
                 .check(zooKeeper);
         Properties flags = zooKeeper.properties();

@@ -3,10 +3,12 @@ package zabra.tools.check;
 import java.util.List;
 import java.util.Optional;
 import zabra.admin.findings.Finding;
+import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
 import zabra.server.serving.start.NeededPort;
+import zabra.server.serving.start.ProcessFlags;
 
 /**
  * Checks that no other process has a port of the server. It binds them without listening, so it
@@ -38,6 +40,27 @@ final class PortCheck {
                                     .isPresent();
             if (!inUseByServer && port.isOnThisMachine()) {
                 port.bindError().ifPresent(why -> report.add(taken(port, why)));
+            }
+        }
+        occupant.filter(_ -> !starting).ifPresent(server -> checkJmx(server, report));
+    }
+
+    /**
+     * A JVM ends at once if its JMX port is taken. The running server may hold that port, and the
+     * check can tell only if it sees the open files of that server.
+     */
+    private static void checkJmx(OwnerProcess server, CheckReport report) {
+        for (NeededPort port : ProcessFlags.jmxPorts()) {
+            String number = Integer.toString(port.address().getPort());
+            boolean mayBeOwn =
+                    server.writtenFiles().isEmpty()
+                            || server.properties().containsValue(number)
+                            || OwnerProcess.listeningOn(port.address().getPort())
+                                    .filter(holder -> holder.pid() == server.pid())
+                                    .isPresent();
+            if (!mayBeOwn) {
+                port.bindError()
+                        .ifPresent(why -> report.add(taken(port, why).as(Severity.BLOCKER)));
             }
         }
     }

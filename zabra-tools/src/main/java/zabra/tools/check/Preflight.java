@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import zabra.admin.findings.FindingKind;
-import zabra.admin.reports.NextFlags;
 import zabra.admin.verdict.Tolerance;
 import zabra.peer.access.TreeRules;
 import zabra.protocol.Zxid;
@@ -18,7 +17,6 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
-import zabra.server.serving.start.ProcessFlags;
 import zabra.storage.StorageException;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
@@ -76,22 +74,33 @@ public final class Preflight {
         report.about("the environment").add(FindingKind.ENVIRONMENT_UNTRIED.found(warning));
     }
 
+    /** Reports only a damaged jar, because the other checks may need its classes. */
+    public CheckReport refuseProgram(
+            String problem, Path file, List<String> overrides, boolean offline) {
+        addEnvironmentProblem(problem);
+        try {
+            if (!offline) {
+                var _ =
+                        new CheckResult(file, overrides)
+                                .tell(new DataLocation(file, null), report.blockers());
+            }
+        } catch (LinkageError e) {
+            // The server notices the changed jar itself, and answers "unknown".
+        }
+        return report;
+    }
+
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
     public CheckReport checkConfig(
             Path file, List<String> overrides, boolean offline, ServerLog log) {
-        // Takes the checksums of the environment files first, so that they match the flags that the
-        // script has just read. Somebody may edit the files while the check reads the data.
-        NextFlags flags = ProcessFlags.ofThisProcess(Optional.of(besideEnvironment(file)));
+        CheckResult result = new CheckResult(file, overrides);
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
         if (loaded.isPresent()) {
             DataDirs dirs = loaded.get().config().dirs();
             Optional<OwnerProcess> occupant = OwnerProcess.of(dirs);
             ServerConfig config =
                     StartCheck.check(
-                            loaded.get().config(),
-                            occupant.isPresent() || wait.isPositive(),
-                            offline,
-                            report.about(file));
+                            loaded.get().config(), stateOf(occupant), offline, report.about(file));
             PortCheck.check(config, occupant, wait.isPositive(), report.about(file));
             OpenFilesCheck.check(occupant, config.connections().totalMax())
                     .ifPresent(report.about("the environment")::add);
@@ -115,9 +124,7 @@ public final class Preflight {
                         .ifPresent(report.about("the ensemble")::add);
             } else {
                 DataLocation own = new DataLocation(dirs.data(), null);
-                LocalTarget.ifRunning(own)
-                        .ifPresent(server ->
-                                server.noteFlags(report.hasBlockers() ? NextFlags.NONE : flags));
+                servers.replaceCheckAdvice(result.tell(own, report.blockers()));
                 ask(
                         servers,
                         Optional.of(config),
@@ -138,10 +145,11 @@ public final class Preflight {
         return report;
     }
 
-    /** A path in the directory whose environment files the script has read. */
-    private static Path besideEnvironment(Path file) {
-        String directory = System.getenv().getOrDefault("ZOOCFGDIR", "");
-        return directory.isEmpty() ? file : Path.of(directory, "zoo.cfg");
+    private StartCheck.Server stateOf(Optional<OwnerProcess> occupant) {
+        if (wait.isPositive()) {
+            return StartCheck.Server.STARTING;
+        }
+        return occupant.isPresent() ? StartCheck.Server.RUNNING : StartCheck.Server.STOPPED;
     }
 
     /** Checks the servers until they pass or the wait ends, and reports the last result. */

@@ -1,8 +1,10 @@
 package zabra.tools.check;
 
+import java.util.function.Consumer;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.survey.ClientAddresses;
+import zabra.admin.verdict.Findings;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.sasl.QuorumLogins;
@@ -19,15 +21,25 @@ import zabra.server.serving.start.StartTrial.Step;
 final class StartCheck {
     private StartCheck() {}
 
+    /** What the server of the checked file does now. */
+    enum Server {
+        STOPPED,
+        /** The check waits for the server, which may be opening its ports. */
+        STARTING,
+        RUNNING
+    }
+
     /** Returns the configuration with the stored members, if they can be read. */
     static ServerConfig check(
-            ServerConfig config, boolean running, boolean offline, CheckReport report) {
+            ServerConfig config, Server server, boolean offline, CheckReport report) {
+        Consumer<String> notes = text -> report.add(FindingKind.START_NOTE.found(text));
         // DirectoryCheck reads all data, and the command has checked the log.
-        StartTrial trial =
-                new StartTrial(config, text -> report.add(FindingKind.START_NOTE.found(text)))
-                        .without(Step.DATA, Step.LOG);
+        StartTrial trial = new StartTrial(config, notes).without(Step.DATA, Step.LOG);
         if (offline) {
             trial.without(Step.VOTERS);
+        }
+        if (server == Server.RUNNING) {
+            trial.replace(Step.LOOPBACK, next -> StartTrial.checkMoveToLoopback(next, notes));
         }
         boolean refused = false;
         for (StartTrial.Problem problem : trial.run()) {
@@ -36,6 +48,9 @@ final class StartCheck {
                 report.add(FindingKind.PORT_TWICE.found(text + "."));
             } else if (problem.step() == Step.ADDRESSES) {
                 report.add(FindingKind.PORT_ADDRESS.found(text + "."));
+            } else if (problem.step() == Step.LOOPBACK) {
+                report.blockerUnlessAccepted(
+                        Findings.restartFails(text, FindingKind.RESTART_FAILS.advice()));
             } else if (!refused) {
                 refused = true;
                 // ConfigCheck has reported the stores.
@@ -48,7 +63,7 @@ final class StartCheck {
         if (refused) {
             return config;
         }
-        logins(config.auth(), trial.logins().orElseThrow(), running, report);
+        logins(config.auth(), trial.logins().orElseThrow(), server != Server.STOPPED, report);
         return config.withEnsemble(
                 trial.config()
                         .ensemble()

@@ -3,9 +3,11 @@ package zabra.tools.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
@@ -19,8 +21,13 @@ import zabra.admin.verdict.StopVerdict;
  * Puts the verdict of the {@link Judge} into the report of a check.
  *
  * @param headings the heading of each server that the check has asked, by its id
+ * @param shown how the report shows a finding; empty if the report leaves that finding out
  */
-record StopCheck(Judge judge, Map<Long, String> headings, CheckReport report) {
+record StopCheck(
+        Judge judge,
+        Map<Long, String> headings,
+        Function<Finding, Optional<Finding>> shown,
+        CheckReport report) {
 
     /** These findings prevent no stop, but somebody who restarts a server should know them. */
     private static final Set<FindingKind> NOTES =
@@ -56,6 +63,7 @@ record StopCheck(Judge judge, Map<Long, String> headings, CheckReport report) {
                         each.findings().stream())
                 .filter(found -> !explained.contains(found.id()) && found.stop() != StopRule.OUTAGE)
                 .distinct()
+                .flatMap(found -> shown.apply(found).stream())
                 .forEach(found ->
                         add(found, decisive.contains(found.id()), !serves && ofOwn.isYes()));
         return each;

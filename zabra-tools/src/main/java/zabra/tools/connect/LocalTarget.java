@@ -51,10 +51,15 @@ public final class LocalTarget {
     /** For a command that also works if that server is stopped, frozen, or another user's. */
     public static Optional<LocalTarget> ifRunning(DataLocation location) {
         try {
-            return Optional.of(of(location, Call.LOOK_MILLIS));
+            return Optional.of(forLook(location));
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** As {@link #of}, but it waits only briefly for a frozen server. */
+    public static LocalTarget forLook(DataLocation location) throws IOException {
+        return of(location, Call.LOOK_MILLIS);
     }
 
     private static LocalTarget of(DataLocation location, int timeoutMillis) throws IOException {

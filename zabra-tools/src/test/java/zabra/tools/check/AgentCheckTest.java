@@ -17,14 +17,14 @@ final class AgentCheckTest {
 
     @TempDir private Path process;
 
-    private String check(String argument, String variable, String warned) throws IOException {
+    private String check(String argument, String variable, String own) throws IOException {
         Files.writeString(process.resolve("environ"), "A=b\0" + variable + "\0");
         Files.createDirectories(process.resolve("cwd"));
         Files.createDirectories(process.resolve("root"));
         Files.writeString(process.resolve("cwd/inner"), "# -javaagent:off.jar\n-Da=b " + AGENT);
         Files.writeString(process.resolve("root/outer"), "-XX:VMOptionsFile=inner");
         CheckReport report = new CheckReport();
-        new AgentCheck(process, warned, report).check(new OwnerProcess(7, List.of(argument)));
+        new AgentCheck(process, List.of(own), report).check(new OwnerProcess(7, List.of(argument)));
         assertThat(report.passed()).isTrue();
         return report.json();
     }
@@ -48,7 +48,7 @@ final class AgentCheckTest {
 
     @Test
     void anAgentThatZabraAlsoGetsHasOnlyTheLaunchersWarning() throws Exception {
-        assertThat(check(AGENT, "OTHER=-javaagent:b.jar", "has not tried -javaagent:a.jar. Start"))
+        assertThat(check(AGENT, "OTHER=-javaagent:b.jar", "-javaagent:a.jar"))
                 .doesNotContain("environment-untried");
     }
 

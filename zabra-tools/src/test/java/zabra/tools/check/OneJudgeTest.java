@@ -152,7 +152,11 @@ final class OneJudgeTest {
 
     private boolean checkPasses(OptionalLong own) {
         CheckReport report = new CheckReport();
-        new StopCheck(Judge.of(Optional.of(ensemble.members), answers), Map.of(), report)
+        new StopCheck(
+                        Judge.of(Optional.of(ensemble.members), answers),
+                        Map.of(),
+                        Optional::of,
+                        report)
                 .check(own, Set.of());
         return report.passed();
     }

@@ -34,7 +34,7 @@ final class StopCheckTest {
     })
     void onlyTheMissingServerCanAcceptTheRisk(long own, String accepted, boolean passes) {
         CheckReport report = new CheckReport(Set.of(accepted));
-        new StopCheck(judge, Map.of(), report).check(OptionalLong.of(own), Set.of());
+        new StopCheck(judge, Map.of(), Optional::of, report).check(OptionalLong.of(own), Set.of());
         assertThat(report.passed()).isEqualTo(passes);
         assertThat(report.json().contains("--accept=ensemble-fragile"))
                 .isEqualTo(own == 3 && !passes);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,10 @@ import zabra.protocol.OpCode;
 import zabra.storage.DirectoryLock;
 import zabra.tools.dev.ProcessEnd;
 
-/** Starts a real server in every way that the scripts offer. Its java.env requires a login. */
+/**
+ * Starts and restarts a real server in every way that the scripts offer. Its java.env requires a
+ * login.
+ */
 final class EveryStartTest {
     private static final int LOGIN_REQUIRED = -124;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -176,6 +180,117 @@ final class EveryStartTest {
         run("chown nobody data; ! JVMFLAGS=-Xlog:gc:/missing/gc.log zkServer.sh start");
         assertRefusesAStrangerAfter("zkServer.sh start");
         assertThat(server().orElseThrow().info().user()).as(output()).contains("nobody");
+    }
+
+    /** Each fault is undone before the next, so one server meets them all. */
+    @Test
+    void aRestartStopsNoServerThatItCouldNotStart() throws Exception {
+        assertRefusesAStrangerAfter("zkServer.sh start");
+        long pid = server().orElseThrow().pid();
+        String[][] faults = {
+            {"lib/netty-handler-*", "head -c 99999 kept >$file", "netty-handler is missing"},
+            {"lib/zabra-tree-*", ":", "zabra-tree is missing"},
+            {
+                "lib/netty-buffer-*",
+                "cp kept $file; dd if=/dev/zero of=$file bs=1 seek=99999 count=99 conv=notrunc",
+                "netty-buffer is damaged"
+            },
+            {"data/new/*.out", "mkdir $file", "cannot write"},
+            {"conf/java.env", "(cat kept; echo JVMFLAGS=-Xms1g) >$file", "Initial heap size"},
+            {"conf/java.env", "(cat kept; echo JVMFLAGS=-javaagent:kept) >$file", "is damaged"},
+            {"conf/zoo.cfg", "(cat kept; echo tickTime=soon) >$file", "tickTime"}
+        };
+        for (String[] fault : faults) {
+            run(
+                    """
+                    file=$(echo %s); mv $file kept; %s
+                    for command in 'zabra check conf/zoo.cfg' 'zkServer.sh restart'; do
+                        if $command >said 2>&1; then exit 1; fi
+                        cat said; grep -q '%s' said
+                    done
+                    grep -q 'the server keeps running' said; rm -rf $file; mv kept $file
+                    """
+                            .formatted((Object[]) fault));
+            assertThat(server().orElseThrow().pid()).as(fault[1]).isEqualTo(pid);
+        }
+        run("zabra status conf/zoo.cfg | grep 'the last zabra check on its machine has found'");
+        run("zabra check conf/zoo.cfg; ! zabra status conf/zoo.cfg | grep '\\[restart-[fu]'");
+        run("zkServer.sh restart");
+        assertThat(server().orElseThrow().pid()).isNotEqualTo(pid);
+    }
+
+    /** The running server holds the port that these flags name. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo JMXPORT=$JMX",
+                "echo $JMX_FLAGS >flags; echo JVMFLAGS=@$PWD/flags",
+                "echo $JMX_FLAGS | tr ' ' '\\n' | cut -c3- >jmx; echo"
+                        + " JVMFLAGS=$MANAGEMENT.config.file=jmx"
+            })
+    void theRunningServerIsNotInTheWayOfARestart(String flags) throws Exception {
+        run(
+                """
+                JMX=%d MANAGEMENT=-Dcom.sun.management; remote=$MANAGEMENT.jmxremote
+                JMX_FLAGS="$remote.port=$JMX $remote.authenticate=false $remote.ssl=false"
+                { %s; } >>conf/java.env
+                """
+                        .formatted(OwnPorts.next(), flags));
+        assertRefusesAStrangerAfter("zkServer.sh start");
+        run("zkServer.sh restart");
+    }
+
+    @Test
+    void theCheckBlocksANewJmxPortThatIsTaken() throws Exception {
+        assumeTrue(OS.LINUX.isCurrentOs(), "needs /proc");
+        assertRefusesAStrangerAfter("JMXPORT=" + OwnPorts.next() + " zkServer.sh start");
+        try (ServerSocket taken = new ServerSocket(OwnPorts.next())) {
+            run(
+                    "JMXPORT=%d zabra check conf/zoo.cfg | grep 'BLOCKING  the JMX port'"
+                            .formatted(taken.getLocalPort()));
+        }
+    }
+
+    @Test
+    void aServerThatLacksAJarHasNotStarted() throws Exception {
+        run("rm lib/netty-handler-*; ! zkServer.sh start");
+        assertThat(output()).contains("FAILED TO START", "netty-handler is missing");
+    }
+
+    @Test
+    void aCheckWithTooSmallAHeapReportsThat() throws Exception {
+        assertRefusesAStrangerAfter("zkServer.sh start");
+        run(
+                """
+                head -c 900000 /dev/zero >big
+                for each in $(seq 40); do echo "create -f big /$each"; done |
+                    zabra shell --local conf/zoo.cfg >/dev/null
+                ! _JAVA_OPTIONS=-Xmx24m zabra check conf/zoo.cfg
+                """);
+        assertThat(output())
+                .contains("BLOCKING  The data does not fit into a heap of 24 MiB")
+                .doesNotContain("OutOfMemoryError");
+    }
+
+    /** A service keeps its user, but zkServer.sh would start the server as root. */
+    @Test
+    void rootsCheckTestsTheUserOfAService() throws Exception {
+        assumeRoot();
+        run("chown nobody data");
+        assertRefusesAStrangerAfter("zkServer.sh start-foreground");
+        String check = "zabra check --accept=server-details-unknown conf/zoo.cfg";
+        run(check + "; chmod 600 jaas.conf; ! " + check);
+        assertThat(output()).contains("runs as user nobody, who could not start it again");
+    }
+
+    @Test
+    void rootStopsNoServerThatItsOwnerCouldNotStart() throws Exception {
+        assumeRoot();
+        run("chown nobody data");
+        assertRefusesAStrangerAfter("zkServer.sh start");
+        long pid = server().orElseThrow().pid();
+        run("rm lib/netty-handler-*; ! zkServer.sh restart");
+        assertThat(server().orElseThrow().pid()).isEqualTo(pid);
     }
 
     private void assumeRoot() throws Exception {

@@ -111,7 +111,7 @@ public final class ChangeProofs {
         return prover.doubts(pending.running, pending.next).stream()
                 .map(doubt ->
                         doubt.isCertain
-                                ? NextStart.fails(
+                                ? Findings.restartFails(
                                         cause + doubt.text,
                                         "Take the change back, or follow the steps in"
                                                 + " docs/security.md.")

@@ -1,5 +1,6 @@
 package zabra.server.selfcheck.forecast;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,46 +17,49 @@ import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
 import zabra.server.serving.start.ProcessFlags;
+import zabra.server.serving.start.ProgramFiles;
 
 /**
  * Compares the program and the environment files with those of this process. Only another process
- * can try a change of them, so this class remembers what {@code zabra check} has tried.
- * Thread-safe.
+ * can try a change of them, so this class remembers what {@code zabra check} has tried, and whether
+ * it has failed. Thread-safe.
  */
 public final class NextProcess {
 
     /**
      * @param sums the checksums of the environment files
-     * @param vanished the files of the JDK and the jars that are gone
      */
-    private record State(Map<Path, String> sums, List<Path> vanished) {}
+    private record State(Map<Path, String> sums, ProgramFiles program) {}
 
     private record Checked(State state, NextFlags flags) {}
 
     private final Optional<Path> config;
-    private final Map<Path, String> sumsAtStart;
-    private final List<Path> program = StartFiles.program();
+    private final State atStart;
     private volatile Optional<Checked> checked = Optional.empty();
+    private volatile List<String> blockers = List.of();
 
     /** Call it before the server loads its data, so that an edit during the start counts. */
     public NextProcess(ServerConfig started) {
         config = started.monitor().source().flatMap(ConfigSource::file);
-        sumsAtStart = StartFiles.environment(config);
+        atStart = state();
     }
 
     /** Reads the files as they are now. */
     Changes changes() {
         State now = state();
         return new Changes(
-                StartFiles.changed(sumsAtStart, now.sums),
-                now.vanished,
+                StartFiles.changed(atStart.sums, now.sums),
+                now.program.changesSince(atStart.program),
                 checked.filter(last -> last.state.equals(now)).map(Checked::flags));
     }
 
     private State state() {
-        return new State(
-                StartFiles.environment(config),
-                program.stream().filter(file -> !Files.isReadable(file)).toList());
+        return new State(StartFiles.environment(config), ProgramFiles.read());
+    }
+
+    /** The ids of the findings with which the last check of this server's zoo.cfg has failed. */
+    List<String> blockers() {
+        return blockers;
     }
 
     /**
@@ -64,20 +68,37 @@ public final class NextProcess {
      */
     boolean note(NextFlags flags) {
         State now = state();
-        Optional<Checked> before = checked;
+        boolean hadResult = hasResult();
+        flags.result()
+                .filter(result -> isOwn(Path.of(result.config())))
+                .ifPresent(result -> blockers = List.copyOf(result.blockers()));
         checked =
                 Optional.of(new Checked(now, flags))
                         .filter(_ ->
-                                !now.equals(new State(sumsAtStart, List.of()))
+                                !now.equals(atStart)
                                         && List.copyOf(now.sums.values()).equals(flags.files()));
-        return checked.isPresent() || before.isPresent();
+        return hadResult || hasResult();
+    }
+
+    private boolean hasResult() {
+        return checked.isPresent() || !blockers.isEmpty();
+    }
+
+    /** People also check a draft of zoo.cfg, which says nothing about this server's next start. */
+    private boolean isOwn(Path checkedFile) {
+        try {
+            return config.isPresent() && Files.isSameFile(config.get(), checkedFile);
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /**
      * @param environment the environment files that have changed
+     * @param program see {@link ProgramFiles#changesSince}
      * @param checked empty unless a check has passed with today's files
      */
-    record Changes(List<Path> environment, List<Path> vanished, Optional<NextFlags> checked) {
+    record Changes(List<Path> environment, List<String> program, Optional<NextFlags> checked) {
 
         /** Empty if the next process gets the flags of this one, or if its flags are unknown. */
         Optional<NextFlags> otherFlags() {
@@ -88,7 +109,7 @@ public final class NextProcess {
         Optional<String> unchecked() {
             return Stream.concat(
                             environment.stream().map(file -> file + " has changed"),
-                            vanished.stream().map(file -> file + " has vanished"))
+                            program.stream())
                     .findFirst()
                     .filter(_ -> checked.isEmpty());
         }

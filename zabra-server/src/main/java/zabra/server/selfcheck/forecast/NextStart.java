@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,10 +59,7 @@ public final class NextStart {
     /** The server may replace a file during an attempt. */
     private static final int ATTEMPTS = 3;
 
-    private static final String CHECK_THERE =
-            "Run zabra check zoo.cfg on its machine, as the server's user. That check tries the"
-                    + " next process. Without local access, add --accept=restart-unknown. If nobody"
-                    + " meant the change, take it back.";
+    private static final String CHECK_DNS = "Check the name servers and /etc/hosts.";
 
     private static final long LOGIN_RETRY_MILLIS = 3_600_000;
 
@@ -129,6 +127,14 @@ public final class NextStart {
         }
         List<Finding> found = new ArrayList<>(last.found);
         last.pending.map(proofs::run).ifPresent(found::addAll);
+        List<String> blockers = process.blockers();
+        if (!blockers.isEmpty()) {
+            found.add(
+                    Findings.restartFails(
+                            "the last zabra check on its machine has found "
+                                    + String.join(", ", blockers),
+                            Findings.CHECK_AGAIN));
+        }
         // Reports only the failure, because the other findings would advise a restart.
         Optional<Finding> failure =
                 found.stream().filter(one -> one.is(FindingKind.RESTART_FAILS)).findFirst();
@@ -171,12 +177,7 @@ public final class NextStart {
     }
 
     private static Attempt failed(String why, String remedy) {
-        return new Attempt(List.of(fails(why, remedy)), Optional.empty());
-    }
-
-    static Finding fails(String why, String remedy) {
-        return FindingKind.RESTART_FAILS.found(
-                "A restart would fail: " + why + (why.endsWith(".") ? "" : "."), remedy);
+        return new Attempt(List.of(Findings.restartFails(why, remedy)), Optional.empty());
     }
 
     private Attempt tryStart() throws IOException, ConfigException {
@@ -186,6 +187,7 @@ public final class NextStart {
         Map<String, Set<Proof>> changed = new TreeMap<>();
         Set<String> live = new TreeSet<>();
         ServerConfig next = running;
+        boolean awaitsFlags = false;
         if (source.filter(ConfigSource::isRepeatable).isPresent()) {
             try {
                 LoadedConfig loaded = files.read(source.get());
@@ -199,6 +201,7 @@ public final class NextStart {
                         .forEach(key -> live.add(key.key()));
             } catch (ConfigException e) {
                 found.add(unknownIfFlagsChanged(e, files));
+                awaitsFlags = true;
             }
         } else if (source.isPresent()) {
             found.add(
@@ -224,7 +227,7 @@ public final class NextStart {
                     .forEach(port ->
                             changed.put(port.name() + " to all addresses", Set.of(Proof.NONE)));
         }
-        checkNames(next);
+        checkNames(next).ifPresent(found::add);
         for (Path file : StartFiles.changed(logins(), StartFiles.logins(next, false))) {
             changed.put("the logins in " + file, Set.of(Proof.MEMBERS, Proof.CLIENTS));
             if (logins().containsKey(file)) {
@@ -232,11 +235,11 @@ public final class NextStart {
             }
         }
         files.flagsOfLogins(next).forEach(flag -> changed.put(flag, Set.of(Proof.NONE)));
-        // Leaves out the finding about the flags if a refused configuration has the same advice.
-        checkProcess(files, changed)
-                .filter(one ->
-                        found.stream().noneMatch(other -> other.remedy().equals(one.remedy())))
-                .ifPresent(found::add);
+        Optional<Finding> unchecked = checkProcess(files, changed);
+        // The finding about a refused configuration has the same advice.
+        if (!awaitsFlags) {
+            unchecked.ifPresent(found::add);
+        }
         found.addAll(differences(live, changed.keySet()));
         return new Attempt(
                 found,
@@ -255,13 +258,14 @@ public final class NextStart {
         }
         if (files.checked().isPresent()) {
             files.environment().forEach(file -> changed.put(file.toString(), Set.of(Proof.START)));
-            files.vanished().stream()
+            files.program().stream()
                     .limit(1)
                     .forEach(_ -> changed.put("the program", Set.of(Proof.START)));
             files.untriedFlags().forEach(flag -> changed.put(flag, Set.of(Proof.NONE)));
         }
         return files.unchecked()
-                .map(what -> Findings.restartUnknown(what + " since the start", CHECK_THERE));
+                .map(what ->
+                        Findings.restartUnknown(what + " since the start", Findings.CHECK_THERE));
     }
 
     /** The running server has proved its volumes, and has read its certificates. */
@@ -270,7 +274,14 @@ public final class NextStart {
                 .replace(Step.VOLUMES, this::checkDirectories)
                 .replace(Step.CERTIFICATES, config -> certificates.check(config.tlsPorts()))
                 .replace(Step.VOTERS, this::checkVoters)
-                .without(Step.LOOPBACK);
+                .replace(Step.LOOPBACK, this::checkLoopback);
+    }
+
+    /** A server that does not serve may not have opened its ports yet. */
+    private void checkLoopback(ServerConfig next) throws IOException {
+        if (status.isServing()) {
+            StartTrial.checkMoveToLoopback(next, _ -> {});
+        }
     }
 
     /** The other servers run with the present voters, so only a change needs a question. */
@@ -311,7 +322,7 @@ public final class NextStart {
         }
         return Findings.restartUnknown(
                 "its configuration is refused with the old JVM flags: " + refusal.place(),
-                CHECK_THERE);
+                Findings.CHECK_THERE);
     }
 
     private Map<Path, String> logins() {
@@ -352,7 +363,13 @@ public final class NextStart {
             boolean waits =
                     keys.stream().anyMatch(change -> change.state().equals(KeyChange.WAITING));
             StartTrial trial =
-                    trial(next).without(Step.DIRECTORIES, Step.VOTERS, Step.DATA, Step.LOG);
+                    trial(next)
+                            .without(
+                                    Step.DIRECTORIES,
+                                    Step.VOTERS,
+                                    Step.LOOPBACK,
+                                    Step.DATA,
+                                    Step.LOG);
             if (!waits) {
                 trial.without(
                         Step.CERTIFICATES,
@@ -519,19 +536,27 @@ public final class NextStart {
                 .toList();
     }
 
-    private static void checkNames(ServerConfig next) throws IOException {
-        Optional<String> problem =
-                next.ensemble().stream()
-                        .flatMap(own -> own.membership().members().values().stream())
-                        .flatMap(member -> member.endpoints().stream())
-                        .map(Member.Endpoint::host)
-                        .filter(DnsFailures::contains)
-                        .findFirst();
-        if (problem.isPresent()) {
-            throw new IOException(
-                    "DNS fails for "
-                            + problem.get()
-                            + ", and only this process has its address. Check the name servers");
-        }
+    /**
+     * A server cannot open its ports without the address of its own host. Without the address of
+     * another member, the server may still rejoin, because that member can connect first.
+     */
+    private static Optional<Finding> checkNames(ServerConfig next) throws IOException {
+        String lacking = ", and only this process has its address";
+        StartTrial.refuse(
+                next.ensemble()
+                        .filter(own -> !own.ports().listenOnAll())
+                        .flatMap(own -> failingHost(List.of(own.self())))
+                        .map(host -> "DNS fails for " + host + lacking + ". " + CHECK_DNS));
+        return next.ensemble()
+                .flatMap(own -> failingHost(own.membership().members().values()))
+                .map(host -> Findings.restartUnknown("DNS fails for " + host + lacking, CHECK_DNS));
+    }
+
+    private static Optional<String> failingHost(Collection<Member> members) {
+        return members.stream()
+                .flatMap(member -> member.endpoints().stream())
+                .map(Member.Endpoint::host)
+                .filter(DnsFailures::contains)
+                .findFirst();
     }
 }

@@ -11,23 +11,34 @@ import zabra.server.config.EnsembleConfig;
 
 /**
  * Finds out whether a member listens only on a loopback address, although other members run on
- * other machines. Debian and Ubuntu often map a machine's own name to 127.0.1.1. The result is only
- * a warning, because a proxy on the same machine may pass the connections on.
+ * other machines. Debian and Ubuntu often map a machine's own name to 127.0.1.1. A start only
+ * warns, because a proxy on the same machine may pass the connections on.
  */
 public final class LoopbackPorts {
     private LoopbackPorts() {}
 
-    /** Returns the cause and the cure. It may wait for DNS. */
+    /** Returns the effect, the cause and the cure. It may wait for DNS. */
     public static Optional<String> warning(EnsembleConfig config) {
+        return cause(config)
+                .map(cause ->
+                        "Other machines cannot connect to server "
+                                + config.sid()
+                                + ", because "
+                                + cause
+                                + ". Then restart the server.");
+    }
+
+    /** Returns the cause and the cure. It may wait for DNS. */
+    public static Optional<String> cause(EnsembleConfig config) {
         return config.ports().listenOnAll()
                 ? Optional.empty()
-                : warning(
+                : cause(
                         config.self(),
                         config.membership().members().values(),
                         LoopbackPorts::resolve);
     }
 
-    static Optional<String> warning(
+    static Optional<String> cause(
             Member self,
             Collection<Member> members,
             Function<String, Optional<InetAddress>> names) {
@@ -49,16 +60,13 @@ public final class LoopbackPorts {
         String host = hosts(self).findFirst().orElseThrow();
         return names.apply(host)
                 .map(own ->
-                        "Other machines cannot connect to server "
-                                + self.sid()
-                                + ", because its host "
+                        "its host "
                                 + host
                                 + " is the loopback address "
                                 + own.getHostAddress()
                                 + " on its own machine. Set quorumListenOnAllIPs=true, or correct"
                                 + " /etc/hosts or the line server."
-                                + self.sid()
-                                + ". Then restart the server.");
+                                + self.sid());
     }
 
     private static Stream<String> hosts(Member member) {

@@ -1,11 +1,13 @@
 package zabra.server.serving.start;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,6 +48,14 @@ public final class JvmFiles {
         return environment.getOrDefault("ZABRA_CHECK_FLAGS", "").lines().toList();
     }
 
+    /** The files of the agents among these flags. */
+    static Stream<Path> agents(List<String> flags) {
+        return flags.stream()
+                .map(AGENT::matcher)
+                .filter(Matcher::matches)
+                .map(agent -> Path.of(agent.group(2)));
+    }
+
     public static List<Problem> problems(List<String> flags, Map<String, String> environment) {
         List<Problem> found = new ArrayList<>();
         for (String flag : flags) {
@@ -53,7 +63,7 @@ public final class JvmFiles {
             Matcher read = READ.matcher(flag);
             Matcher log = LOG.matcher(flag);
             if (agent.matches()) {
-                checkReadable(agent.group(1), agent.group(2), found);
+                checkAgent(agent.group(1), agent.group(2), found);
                 AGENT_YAML
                         .matcher(
                                 Optional.ofNullable(agent.group(3))
@@ -76,6 +86,20 @@ public final class JvmFiles {
             }
         }
         return found;
+    }
+
+    private static void checkAgent(String flag, String file, List<Problem> found) {
+        checkReadable(flag, file, found);
+        if (flag.equals("-javaagent") && Files.isReadable(Path.of(file))) {
+            try {
+                new JarFile(file, false).close();
+            } catch (IOException e) {
+                found.add(
+                        new Problem(
+                                flag + ": " + file + " is damaged, so the server would not start.",
+                                false));
+            }
+        }
     }
 
     private static void checkReadable(String flag, String file, List<Problem> found) {

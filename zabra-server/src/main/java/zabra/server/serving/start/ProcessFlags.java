@@ -1,10 +1,12 @@
 package zabra.server.serving.start;
 
 import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import zabra.admin.reports.NextFlags;
@@ -23,7 +25,24 @@ public final class ProcessFlags {
                     "-(javaagent|agentpath|agentlib):|-D(?!java\\.security\\.(auth\\.login\\.config|egd)=)"
                         + "(javax?|jdk|sun|com\\.sun)\\.(net|security|tls|certpath|jsse)\\.");
 
+    private static final Pattern JMX_PORT =
+            Pattern.compile("-Dcom\\.sun\\.management\\.jmxremote\\.(?:rmi\\.)?port=(\\d{1,5})");
+
+    private static final int PORT_MAX = 65_535;
+
     private ProcessFlags() {}
+
+    /** The ports of remote JMX. bin/zabra has kept their flags from the JVM of a check. */
+    public static List<NeededPort> jmxPorts() {
+        return JvmFiles.keptFromCheck(System.getenv()).stream()
+                .map(JMX_PORT::matcher)
+                .filter(Matcher::matches)
+                .map(flag -> Integer.parseInt(flag.group(1)))
+                .filter(port -> port <= PORT_MAX)
+                .distinct()
+                .map(port -> new NeededPort("the JMX port", new InetSocketAddress(port)))
+                .toList();
+    }
 
     /**
      * @param config the zoo.cfg beside the environment files

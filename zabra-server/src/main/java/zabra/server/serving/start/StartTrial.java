@@ -214,6 +214,25 @@ public final class StartTrial {
         }
     }
 
+    /**
+     * Replaces {@link Step#LOOPBACK} while the server runs. It fails if a restart would move the
+     * ports of that server to a loopback address. It only warns if the server listens there now.
+     */
+    public static void checkMoveToLoopback(ServerConfig next, Consumer<String> warnings)
+            throws IOException {
+        Optional<String> cause = next.ensemble().flatMap(LoopbackPorts::cause);
+        if (cause.isEmpty()) {
+            return;
+        }
+        if (NeededPort.of(next).stream()
+                .filter(port -> port.name().equals(NeededPort.ELECTION))
+                .allMatch(port -> port.bindError().isEmpty())) {
+            throw new IOException(
+                    "other machines could no longer connect to the server, because " + cause.get());
+        }
+        next.ensemble().flatMap(LoopbackPorts::warning).ifPresent(warnings);
+    }
+
     private static void checkSharedPorts(ServerConfig next) throws IOException {
         if (next.ensemble().isPresent()) {
             SharedPorts.check(next.ensemble().get());

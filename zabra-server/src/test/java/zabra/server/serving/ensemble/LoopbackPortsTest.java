@@ -13,7 +13,7 @@ final class LoopbackPortsTest {
     /** An address that is null stands for a name that DNS does not know. */
     private static Optional<String> warning(String own, String other) {
         Member self = Member.parse(1, "zk1:2888:3888");
-        return LoopbackPorts.warning(
+        return LoopbackPorts.cause(
                 self,
                 List.of(self, Member.parse(2, "zk2:2888:3888")),
                 host ->

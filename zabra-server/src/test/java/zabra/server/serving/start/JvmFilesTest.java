@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +37,8 @@ final class JvmFilesTest {
                 "-XX:Flags=DIR/gone|gone"
             })
     void namesTheFileThatAFlagNeeds(String flag, String missing) throws IOException {
-        Files.createFile(directory.resolve("agent.jar"));
+        new JarOutputStream(Files.newOutputStream(directory.resolve("agent.jar")), new Manifest())
+                .close();
         List<String> texts =
                 JvmFiles.problems(
                                 List.of(flag.replace("DIR", directory.toString())),

@@ -1,0 +1,128 @@
+package zabra.cli.launcher;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Finds a missing or damaged jar of the server. The JVM skips such a jar without a word, and the
+ * server would fail only when it needs a class, for example for its first TLS connection. This
+ * class uses only the JDK.
+ */
+public final class ServerJars {
+
+    /**
+     * A jar, and one of its classes. The class identifies the jar, because users may replace a jar
+     * with another version.
+     */
+    record Jar(String name, String className) {}
+
+    /** The native libraries are not listed, because only some settings need them. */
+    static final List<Jar> NEEDED =
+            List.of(
+                    new Jar("jackson-core", "tools.jackson.core.JsonToken"),
+                    new Jar("jctools-core", "org.jctools.queues.MessagePassingQueue"),
+                    new Jar("logback-classic", "ch.qos.logback.classic.Logger"),
+                    new Jar("logback-core", "ch.qos.logback.core.Appender"),
+                    new Jar("netty-buffer", "io.netty.buffer.ByteBuf"),
+                    new Jar("netty-codec-base", "io.netty.handler.codec.ByteToMessageDecoder"),
+                    new Jar("netty-codec-http", "io.netty.handler.codec.http.HttpRequest"),
+                    new Jar("netty-common", "io.netty.util.AttributeKey"),
+                    new Jar("netty-handler", "io.netty.handler.ssl.SslHandler"),
+                    new Jar("netty-resolver", "io.netty.resolver.AddressResolver"),
+                    new Jar("netty-transport", "io.netty.channel.Channel"),
+                    new Jar("netty-transport-classes-epoll", "io.netty.channel.epoll.Epoll"),
+                    new Jar("netty-transport-native-unix-common", "io.netty.channel.unix.Errors"),
+                    new Jar(
+                            "prometheus-metrics-config",
+                            "io.prometheus.metrics.config.EscapingScheme"),
+                    new Jar(
+                            "prometheus-metrics-exposition-textformats",
+                            "io.prometheus.metrics.expositionformats.ExpositionFormats"),
+                    new Jar(
+                            "prometheus-metrics-model",
+                            "io.prometheus.metrics.model.snapshots.Labels"),
+                    new Jar("slf4j-api", "org.slf4j.Logger"),
+                    new Jar("zabra-admin", "zabra.admin.findings.Finding"),
+                    new Jar("zabra-cli", "zabra.cli.Main"),
+                    new Jar("zabra-consensus", "zabra.consensus.zab.Zab"),
+                    new Jar("zabra-console", "zabra.console.ConsoleFiles"),
+                    new Jar("zabra-json", "zabra.json.JsonObject"),
+                    new Jar("zabra-network", "zabra.network.tls.Certificates"),
+                    new Jar("zabra-peer", "zabra.peer.Peer"),
+                    new Jar("zabra-protocol", "zabra.protocol.txn.Txn"),
+                    new Jar("zabra-recovery", "zabra.recovery.Rules"),
+                    new Jar("zabra-server", "zabra.server.ZabraServer"),
+                    new Jar("zabra-storage", "zabra.storage.TxnLog"),
+                    new Jar("zabra-tools", "zabra.tools.aot.JarStamp"),
+                    new Jar("zabra-tree", "zabra.tree.DataTree"),
+                    new Jar("zabra-wire", "zabra.protocol.Stat"));
+
+    private static final String ADVICE = ". Install Zabra again.";
+
+    private ServerJars() {}
+
+    /** Looks for one class of each jar. That is fast enough for each start. */
+    public static Optional<String> findMissing() {
+        return findMissing(ServerJars.class.getClassLoader());
+    }
+
+    static Optional<String> findMissing(ClassLoader loader) {
+        for (Jar jar : NEEDED) {
+            if (locate(jar, loader) == null) {
+                return Optional.of("The jar " + jar.name + " is missing or damaged" + ADVICE);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Also reads each jar, and compares its files with their checksums. */
+    public static Optional<String> findDamaged() {
+        ClassLoader loader = ServerJars.class.getClassLoader();
+        return findMissing(loader)
+                .or(() ->
+                        NEEDED.parallelStream()
+                                .flatMap(jar -> damage(jar, locate(jar, loader)).stream())
+                                .findFirst());
+    }
+
+    private static URL locate(Jar jar, ClassLoader loader) {
+        return loader.getResource(jar.className.replace('.', '/').concat(".class"));
+    }
+
+    private static Optional<String> damage(Jar jar, URL oneClass) {
+        try {
+            if (oneClass.openConnection() instanceof JarURLConnection inJar) {
+                read(Path.of(inJar.getJarFileURL().toURI()));
+            }
+            return Optional.empty();
+        } catch (IOException | URISyntaxException e) {
+            return Optional.of("The jar " + jar.name + " is damaged: " + e.getMessage() + ADVICE);
+        }
+    }
+
+    private static void read(Path file) throws IOException {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            for (ZipEntry entry : zip.stream().toList()) {
+                CRC32 sum = new CRC32();
+                try (InputStream in = new CheckedInputStream(zip.getInputStream(entry), sum)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+                if (sum.getValue() != entry.getCrc()) {
+                    throw new ZipException(entry.getName() + " has a wrong checksum");
+                }
+            }
+        }
+    }
+}
