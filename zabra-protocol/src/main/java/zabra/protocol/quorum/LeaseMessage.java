@@ -65,7 +65,7 @@ public sealed interface LeaseMessage extends ElectionMessage {
                 long ofFrame = to < touches.size() ? MORE_FOLLOWS : round;
                 int mark = begin(out, REPLY, epoch, ofFrame, to - from);
                 for (SessionTouch touch : touches.subList(from, to)) {
-                    out.writeLong(touch.sessionId()).writeInt(touch.timeoutMillis());
+                    touch.write(out);
                 }
                 out.endFrame(mark);
                 from = to;
@@ -120,7 +120,7 @@ public sealed interface LeaseMessage extends ElectionMessage {
     private static List<SessionTouch> readTouches(JuteReader in, int count) {
         List<SessionTouch> touches = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            touches.add(new SessionTouch(in.readLong(), in.readInt()));
+            touches.add(SessionTouch.read(in));
         }
         return touches;
     }

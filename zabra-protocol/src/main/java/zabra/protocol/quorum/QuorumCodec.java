@@ -179,7 +179,7 @@ public final class QuorumCodec {
         head(out, PacketType.PING, reply.zxid())
                 .writeInt(Math.multiplyExact(TOUCH_LENGTH, reply.touches().size()));
         for (SessionTouch touch : reply.touches()) {
-            out.writeLong(touch.sessionId()).writeInt(touch.timeoutMillis());
+            touch.write(out);
         }
         end(out);
     }
@@ -448,7 +448,7 @@ public final class QuorumCodec {
         }
         List<SessionTouch> touches = new ArrayList<>(data.remaining() / TOUCH_LENGTH);
         while (data.remaining() > 0) {
-            touches.add(new SessionTouch(data.readLong(), data.readInt()));
+            touches.add(SessionTouch.read(data));
         }
         return touches;
     }
