@@ -12,8 +12,9 @@ import zabra.tree.prepare.SessionCheck;
 /**
  * Which sessions live, where they are attached, and when they expire.
  *
- * <p>Replica thread only, but for {@link Session#touch} and {@link Session#extend}. Times are
- * monotonic milliseconds, from any origin, of one clock.
+ * <p>Replica thread only, but for {@link Session#touch} and {@link Session#extend}. Callers give
+ * monotonic milliseconds, from any origin. Inside there are two more clocks, which the names of the
+ * fields tell apart: hearing time for deadlines, and worked time for allowances.
  *
  * <p><b>Deadlines.</b> A session last heard of at t expires at {@code floor((t + timeout) / tick) *
  * tick + tick}: between its timeout and one tick more. Sessions lie in buckets, one per tick. A
@@ -48,19 +49,19 @@ public final class SessionTracker implements SessionCheck {
     /** Lists by {@code due tick mod BUCKETS}. */
     private final TrackedSession[] buckets = new TrackedSession[BUCKETS];
 
-    /** All buckets up to this tick, in hearing time, are empty. */
-    private long emptyTick;
+    /** All buckets up to this tick are empty. */
+    private long emptyHearingTick;
 
     private final HearingClock clock;
     private final TouchedSessions touched = new TouchedSessions();
 
-    /** In hearing time; no session counts as heard of before. */
-    private long heardFloor = Long.MIN_VALUE;
+    /** No session counts as heard of before this time. */
+    private long floorHearingMillis = Long.MIN_VALUE;
 
     /** The sum of the time in which clients could get answers. */
     private long workedMillis;
 
-    private long workCountedAtMillis;
+    private long countedMonotonicMillis;
 
     /** The most that one call of {@link #countWork} has been allowed to count. */
     private long workStepMillis;
@@ -207,8 +208,8 @@ public final class SessionTracker implements SessionCheck {
      * @param millisMax the most that counts; 0 if no client could get an answer in that time
      */
     public void countWork(long nowMillis, long millisMax) {
-        workedMillis += Math.clamp(nowMillis - workCountedAtMillis, 0, millisMax);
-        workCountedAtMillis = nowMillis;
+        workedMillis += Math.clamp(nowMillis - countedMonotonicMillis, 0, millisMax);
+        countedMonotonicMillis = nowMillis;
         workStepMillis = Math.max(workStepMillis, millisMax);
     }
 
@@ -221,8 +222,8 @@ public final class SessionTracker implements SessionCheck {
         start(nowMillis);
         boolean stalled = clock.advance(nowMillis);
         long tick = tickOf(clock.toHearing(nowMillis));
-        while (emptyTick < tick) {
-            emptyTick++;
+        while (emptyHearingTick < tick) {
+            emptyHearingTick++;
             expireBucket(nowMillis, expired);
         }
         if (stalled) {
@@ -233,16 +234,19 @@ public final class SessionTracker implements SessionCheck {
     }
 
     private void expireBucket(long nowMillis, LongConsumer expired) {
-        int index = index(emptyTick);
+        int index = index(emptyHearingTick);
         TrackedSession head = buckets[index];
         while (head != null) {
             unschedule(head);
             if (!head.isClosing()) {
                 head.limitHeard(latestHeardMillis());
-                if (dueTick(head) <= emptyTick) {
+                if (dueTick(head) <= emptyHearingTick) {
                     head.allowForLostReports();
                 }
-                if (dueTick(head) > emptyTick || isExtended(head, nowMillis)) {
+                if (dueTick(head) <= emptyHearingTick && extendedTick(head) > emptyHearingTick) {
+                    beginAllowance(head, nowMillis);
+                }
+                if (dueTick(head) > emptyHearingTick || isExtended(head)) {
                     schedule(head);
                 } else {
                     head.setClosing();
@@ -253,15 +257,16 @@ public final class SessionTracker implements SessionCheck {
         }
     }
 
-    /** Whether an extension keeps a session that is due. Such a session is checked at each tick. */
-    private boolean isExtended(TrackedSession session, long nowMillis) {
-        if (extendedTick(session) <= emptyTick) {
-            return false;
-        }
+    private void beginAllowance(TrackedSession session, long nowMillis) {
         // The next count includes time before now, which a new allowance must not pay for.
-        long uncountedMillis = Math.clamp(nowMillis - workCountedAtMillis, 0, workStepMillis);
-        return workedMillis
-                < session.allowanceEndMillis(dueTick(session), workedMillis + uncountedMillis);
+        long uncountedMillis = Math.clamp(nowMillis - countedMonotonicMillis, 0, workStepMillis);
+        session.beginAllowance(dueTick(session), workedMillis + uncountedMillis);
+    }
+
+    /** Whether an extension keeps a session that is due. Such a session is checked at each tick. */
+    private boolean isExtended(TrackedSession session) {
+        return extendedTick(session) > emptyHearingTick
+                && workedMillis < session.allowanceEndWorkedMillis();
     }
 
     /**
@@ -271,8 +276,8 @@ public final class SessionTracker implements SessionCheck {
     public void restart(long nowMillis) {
         start(nowMillis);
         clock.skipTo(nowMillis);
-        heardFloor = clock.toHearing(nowMillis);
-        emptyTick = tickOf(heardFloor);
+        floorHearingMillis = clock.toHearing(nowMillis);
+        emptyHearingTick = tickOf(floorHearingMillis);
         Arrays.fill(buckets, null);
         sessions.forEach(session -> {
             session.setOpen();
@@ -332,19 +337,19 @@ public final class SessionTracker implements SessionCheck {
 
     private void start(long nowMillis) {
         if (clock.start(nowMillis)) {
-            emptyTick = tickOf(nowMillis);
+            emptyHearingTick = tickOf(nowMillis);
         }
     }
 
     /** The tick, in hearing time, at which the session expires if it stays silent. */
     private long dueTick(TrackedSession session) {
-        long heard = Math.max(heardFloor, session.heardMillis());
+        long heard = Math.max(floorHearingMillis, session.heardHearingMillis());
         return tickOf(heard + session.timeoutMillis()) + 1;
     }
 
     /** The tick, in hearing time, at which the last extension of the session ends. */
     private long extendedTick(TrackedSession session) {
-        return tickOf(session.extendedMillis() + session.timeoutMillis()) + 1;
+        return tickOf(session.extendedHearingMillis() + session.timeoutMillis()) + 1;
     }
 
     /**
@@ -352,7 +357,7 @@ public final class SessionTracker implements SessionCheck {
      * before a stall is noticed gets a later time, and would outlive its client by the whole stall.
      */
     private long latestHeardMillis() {
-        return (emptyTick + 2) * tickMillis;
+        return (emptyHearingTick + 2) * tickMillis;
     }
 
     private long tickOf(long millis) {
@@ -367,8 +372,8 @@ public final class SessionTracker implements SessionCheck {
         long latest =
                 Math.min(
                         tickOf(latestHeardMillis() + session.timeoutMillis()) + 1,
-                        emptyTick + BUCKETS - 1);
-        long due = Math.max(emptyTick + 1, Math.min(dueTick(session), latest));
+                        emptyHearingTick + BUCKETS - 1);
+        long due = Math.max(emptyHearingTick + 1, Math.min(dueTick(session), latest));
         session.bucket = index(due);
         TrackedSession head = buckets[session.bucket];
         session.next = head;

@@ -15,10 +15,11 @@ final class TrackedSession implements SessionTracker.Session {
         try {
             HEARD =
                     MethodHandles.lookup()
-                            .findVarHandle(TrackedSession.class, "heardMillis", long.class);
+                            .findVarHandle(TrackedSession.class, "heardHearingMillis", long.class);
             EXTENDED =
                     MethodHandles.lookup()
-                            .findVarHandle(TrackedSession.class, "extendedMillis", long.class);
+                            .findVarHandle(
+                                    TrackedSession.class, "extendedHearingMillis", long.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -29,17 +30,17 @@ final class TrackedSession implements SessionTracker.Session {
     private final long id;
     private volatile int timeoutMillis;
 
-    /** In hearing time. Any thread moves it on, through {@link #HEARD}. */
-    private long heardMillis;
+    /** The last touch. Any thread moves it on, through {@link #HEARD}. */
+    private long heardHearingMillis;
 
-    /** The last extension, in hearing time. Any thread moves it on, by {@link #EXTENDED}. */
-    private long extendedMillis = Long.MIN_VALUE;
+    /** The last extension. Any thread moves it on, by {@link #EXTENDED}. */
+    private long extendedHearingMillis = Long.MIN_VALUE;
 
     /** The deadline for which the running allowance began. A touch makes a new deadline. */
-    private long overdueTick = Long.MIN_VALUE;
+    private long overdueHearingTick = Long.MIN_VALUE;
 
     /** The tracker's worked time when that deadline passed. */
-    private long overdueSinceMillis;
+    private long overdueWorkedMillis;
 
     private volatile boolean closing;
 
@@ -55,8 +56,8 @@ final class TrackedSession implements SessionTracker.Session {
     private List<SessionReporter> reporters = List.of();
 
     /**
-     * Not derived from {@link #heardMillis}, which may be ahead of the clock after a stall. Only
-     * {@link #allTouched} writes it.
+     * Not derived from {@link #heardHearingMillis}, which may be ahead of the clock after a stall.
+     * Only {@link #allTouched} writes it.
      */
     volatile boolean touched;
 
@@ -79,7 +80,7 @@ final class TrackedSession implements SessionTracker.Session {
         this.id = id;
         this.timeoutMillis = timeoutMillis;
         this.clock = clock;
-        this.heardMillis = clock.toHearing(nowMillis);
+        this.heardHearingMillis = clock.toHearing(nowMillis);
     }
 
     @Override
@@ -100,54 +101,54 @@ final class TrackedSession implements SessionTracker.Session {
 
         // A stall not yet noticed by the clock makes this too late, until limitHeard.
         long now = clock.toHearing(nowMillis);
-        long heard = heardMillis();
+        long heard = heardHearingMillis();
         while (now > heard && !HEARD.weakCompareAndSetPlain(this, heard, now)) {
-            heard = heardMillis();
+            heard = heardHearingMillis();
         }
     }
 
     @Override
     public void extend(long nowMillis) {
         long now = clock.toHearing(nowMillis);
-        long last = extendedMillis();
+        long last = extendedHearingMillis();
         while (now > last && !EXTENDED.weakCompareAndSetPlain(this, last, now)) {
-            last = extendedMillis();
+            last = extendedHearingMillis();
         }
         allTouched.addExtended(this);
     }
 
-    /** In hearing time. */
-    long extendedMillis() {
+    long extendedHearingMillis() {
         return (long) EXTENDED.getOpaque(this);
     }
 
-    /**
-     * The worked time at which the allowance ends. The first call for a deadline begins a full
-     * allowance.
-     */
-    long allowanceEndMillis(long dueTick, long workedMillis) {
-        if (overdueTick != dueTick) {
-            overdueTick = dueTick;
-            overdueSinceMillis = workedMillis;
+    /** Begins a full allowance, unless one has begun for this deadline. */
+    void beginAllowance(long dueTick, long workedMillis) {
+        if (overdueHearingTick != dueTick) {
+            overdueHearingTick = dueTick;
+            overdueWorkedMillis = workedMillis;
         }
-        return overdueSinceMillis + timeoutMillis;
+    }
+
+    /** The worked time at which the last allowance ends. */
+    long allowanceEndWorkedMillis() {
+        return overdueWorkedMillis + timeoutMillis;
     }
 
     /** Takes back the times, in hearing time, that a stall has put into the future. */
     void limitHeard(long latestMillis) {
-        long last = extendedMillis();
+        long last = extendedHearingMillis();
         while (last > latestMillis && !EXTENDED.weakCompareAndSetPlain(this, last, latestMillis)) {
-            last = extendedMillis();
+            last = extendedHearingMillis();
         }
-        long heard = heardMillis();
+        long heard = heardHearingMillis();
         while (heard > latestMillis && !HEARD.weakCompareAndSetPlain(this, heard, latestMillis)) {
-            heard = heardMillis();
+            heard = heardHearingMillis();
         }
     }
 
     @Override
     public boolean isHeardSince(long millis) {
-        return heardMillis() >= clock.toHearing(millis);
+        return heardHearingMillis() >= clock.toHearing(millis);
     }
 
     @Override
@@ -168,8 +169,8 @@ final class TrackedSession implements SessionTracker.Session {
         List<SessionReporter> next = new ArrayList<>(reporters);
         // A server that has not reported for a timeout has no lease, so it cannot extend the
         // session.
-        next.removeIf(
-                each -> clock.toHearing(each.arrivedMillis()) < heardMillis() - timeoutMillis);
+        next.removeIf(each ->
+                clock.toHearing(each.arrivedMillis()) < heardHearingMillis() - timeoutMillis);
         next.add(server);
         reporters = List.copyOf(next);
     }
@@ -200,8 +201,7 @@ final class TrackedSession implements SessionTracker.Session {
         return owner;
     }
 
-    /** In hearing time. */
-    long heardMillis() {
+    long heardHearingMillis() {
         return (long) HEARD.getOpaque(this);
     }
 

@@ -259,7 +259,8 @@ final class LeaseModel {
 
         State next = state.then("the session is due");
         // The allowance begins now, and lasts a timeout. So it covers the whole extension.
-        next.heardAge = (int) -Math.max(session.heardMillis(), session.extendedMillis());
+        next.heardAge =
+                (int) -Math.max(session.heardHearingMillis(), session.extendedHearingMillis());
         next.hasReporter = false;
         next.expired = next.heardAge >= TIMEOUT;
         return next;
