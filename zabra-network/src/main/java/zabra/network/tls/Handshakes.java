@@ -19,7 +19,7 @@ import zabra.network.threads.Work;
  *
  * <p>The server finishes before it begins: a handshake begins only while the threads have almost
  * nothing to compute. Otherwise each last step would wait behind all first steps, until every
- * client had given up. Until its turn, a connection keeps only the client's first record, the
+ * client had given up. Until it begins, a connection keeps only the client's first record, the
  * ClientHello.
  */
 public final class Handshakes {
@@ -42,10 +42,10 @@ public final class Handshakes {
 
     /** What this class asks of a connection. The methods must not wait. Any thread. */
     interface Connection {
-        /** Begins the handshake, and then calls {@link Place#begun}. */
+        /** Begins the handshake, and then calls {@link Slot#begun}. */
         void begin();
 
-        /** Closes the connection, because others need its place. */
+        /** Closes the connection, because others need its slot. */
         void giveUp();
     }
 
@@ -67,14 +67,14 @@ public final class Handshakes {
     private final Patience patience = new Patience();
 
     // A connection is in one of these three, each with the oldest connection first.
-    private final SequencedSet<Place> silent = new LinkedHashSet<>();
-    private final SequencedSet<Place> waiting = new LinkedHashSet<>();
-    private final SequencedSet<Place> begun = new LinkedHashSet<>();
+    private final SequencedSet<Slot> silent = new LinkedHashSet<>();
+    private final SequencedSet<Slot> waiting = new LinkedHashSet<>();
+    private final SequencedSet<Slot> begun = new LinkedHashSet<>();
 
-    private final HandshakeQueue<Place> queue;
+    private final HandshakeQueue<Slot> queue;
 
     /** Has the silent and the waiting connections. */
-    private final WaitingRoom<Place> room;
+    private final WaitingRoom<Slot> room;
 
     /** How many connections of all three kinds each address has. */
     private final Map<String, Integer> byAddress = new HashMap<>();
@@ -127,40 +127,40 @@ public final class Handshakes {
     }
 
     /** A connection was accepted from that address. */
-    synchronized Place arrive(Connection connection, String address) {
+    synchronized Slot arrive(Connection connection, String address) {
         if (silent.size() >= max) {
             overdue(silent).ifPresent(this::pushOut);
         }
-        Place place = new Place(connection, address);
-        silent.add(place);
+        Slot slot = new Slot(connection, address);
+        silent.add(slot);
         byAddress.merge(address, 1, Integer::sum);
-        place.keep(CONNECTION_BYTES);
-        return place;
+        slot.keep(CONNECTION_BYTES);
+        return slot;
     }
 
     /** The oldest of these connections whose client has taken too long for its next message. */
-    private Optional<Place> overdue(SequencedSet<Place> places) {
+    private Optional<Slot> overdue(SequencedSet<Slot> slots) {
         long now = now();
-        for (Place place : places) {
-            if (place.ownSteps == 0 && now - place.waitsSince >= patienceNanos(place, now)) {
-                return Optional.of(place);
+        for (Slot slot : slots) {
+            if (slot.ownSteps == 0 && now - slot.waitsSince >= patienceNanos(slot, now)) {
+                return Optional.of(slot);
             }
         }
         return Optional.empty();
     }
 
     /** The only connection of an address is no part of a flood from few addresses. */
-    private long patienceNanos(Place place, long now) {
-        return byAddress.get(place.address) == 1
+    private long patienceNanos(Slot slot, long now) {
+        return byAddress.get(slot.address) == 1
                 ? Patience.MAX_NANOS
-                : patience.nanosFor(place.number, now);
+                : patience.nanosFor(slot.number, now);
     }
 
-    private void pushOut(Place place) {
+    private void pushOut(Slot slot) {
         exceeded++;
         countTurnedAway();
-        place.remove();
-        place.connection.giveUp();
+        slot.remove();
+        slot.connection.giveUp();
     }
 
     private void countTurnedAway() {
@@ -175,9 +175,33 @@ public final class Handshakes {
             }
             if (begun.size() >= max) {
                 beginAfterAPause();
-                return;
+                break;
             }
             queue.takeNext().begin();
+        }
+        checkCounts();
+    }
+
+    /** Compares the sets with the queue, the room and the counters, in constant time. */
+    private void checkCounts() {
+        int all = silent.size() + waiting.size() + begun.size();
+        if (queue.size() != waiting.size()
+                || room.size() != silent.size() + waiting.size()
+                || byAddress.size() > all
+                || (byAddress.isEmpty() && all > 0)
+                || begun.size() > max
+                || steps < 0) {
+            throw new IllegalStateException(
+                    ("the handshakes disagree: %d silent, %d waiting, %d begun, %d in the queue, %d"
+                                    + " in the room, %d addresses, %d steps")
+                            .formatted(
+                                    silent.size(),
+                                    waiting.size(),
+                                    begun.size(),
+                                    queue.size(),
+                                    room.size(),
+                                    byAddress.size(),
+                                    steps));
         }
     }
 
@@ -195,7 +219,7 @@ public final class Handshakes {
     }
 
     /** One connection, from its arrival to the end of its handshake. Thread-safe. */
-    final class Place {
+    final class Slot {
         private final Connection connection;
         private final String address;
 
@@ -210,7 +234,7 @@ public final class Handshakes {
         private boolean finished;
         private volatile boolean gone;
 
-        private Place(Connection connection, String address) {
+        private Slot(Connection connection, String address) {
             this.connection = connection;
             this.address = address;
         }
@@ -225,11 +249,12 @@ public final class Handshakes {
                     pushOut(next.get());
                     next = room.surplus(address);
                 }
+                checkCounts();
             }
         }
 
-        /** The ClientHello is complete, so the handshake waits for its turn. */
-        void awaitTurn() {
+        /** The ClientHello is complete, so the handshake waits in the queue. */
+        void enterQueue() {
             synchronized (Handshakes.this) {
                 if (silent.remove(this)) {
                     waitsSince = now();
@@ -331,7 +356,7 @@ public final class Handshakes {
         return silent.size() + waiting.size() + begun.size();
     }
 
-    /** Whether a connection waits for its turn. */
+    /** Whether a connection waits in the queue. */
     public synchronized boolean hasQueue() {
         return !queue.isEmpty();
     }
@@ -341,14 +366,14 @@ public final class Handshakes {
         return failed;
     }
 
-    /** How many connections were closed because others needed their places, since start. */
+    /** How many connections were closed because others needed their slots, since start. */
     public synchronized long exceededCount() {
         return exceeded;
     }
 
     /**
-     * How many connections were closed for others, or have given up waiting for their turns. A
-     * minute without such a connection resets the count.
+     * How many connections were closed for others, or have given up waiting in the queue. A minute
+     * without such a connection resets the count.
      */
     public synchronized long turnedAwayLately() {
         return now() - turnedAwayAt < CALM_NANOS ? turnedAway : 0;

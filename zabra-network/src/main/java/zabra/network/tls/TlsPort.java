@@ -83,7 +83,7 @@ public final class TlsPort {
     private final class Door extends ChannelDuplexHandler implements Handshakes.Connection {
         private final Arrivals arrivals;
         private ChannelHandlerContext ctx;
-        private Handshakes.Place place;
+        private Handshakes.Slot slot;
         private Future<?> deadline;
 
         /** Null until the first byte of TLS, and again when the handshake begins. */
@@ -110,7 +110,7 @@ public final class TlsPort {
         @Override
         public void handlerAdded(ChannelHandlerContext added) {
             ctx = added;
-            place = handshakes.arrive(this, client().getAddress().getHostAddress());
+            slot = handshakes.arrive(this, client().getAddress().getHostAddress());
             deadline =
                     ctx.executor()
                             .schedule(
@@ -157,11 +157,11 @@ public final class TlsPort {
             if (hello == null) {
                 hello = new FirstRecord();
             }
-            place.keep(hello.add(bytes));
+            slot.keep(hello.add(bytes));
             if (hello.isTooLong()) {
                 refuse(Refusal.tooMany(caller));
             } else if (hello.isComplete()) {
-                place.awaitTurn();
+                slot.enterQueue();
             }
         }
 
@@ -178,7 +178,7 @@ public final class TlsPort {
                 } catch (RuntimeException e) {
                     exceptionCaught(ctx, e);
                 } finally {
-                    place.begun();
+                    slot.begun();
                 }
             });
         }
@@ -238,7 +238,7 @@ public final class TlsPort {
 
         private void work(Runnable step) {
             steps++;
-            place.compute(() -> {
+            slot.compute(() -> {
                 try {
                     step.run();
                 } finally {
@@ -261,7 +261,7 @@ public final class TlsPort {
                 refuse(Refusal.authorityRemoved());
                 return;
             }
-            place.finish();
+            slot.finish();
             leave();
             arrivals.serve(ctx.channel(), true, shown);
             ctx.channel().config().setAutoRead(true);
@@ -300,7 +300,7 @@ public final class TlsPort {
         private void leave() {
             if (!done) {
                 done = true;
-                place.leave();
+                slot.leave();
                 deadline.cancel(false);
             }
         }

@@ -48,6 +48,10 @@ final class WaitingRoom<T> {
         bytes += more;
     }
 
+    int size() {
+        return shares.size();
+    }
+
     /** Does nothing for an unknown connection. */
     void remove(T connection) {
         Share share = shares.remove(connection);

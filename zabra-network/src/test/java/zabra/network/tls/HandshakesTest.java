@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who begins, who stays and who goes, with one thread that computes only when a test lets it. */
@@ -32,7 +33,7 @@ final class HandshakesTest {
     }
 
     private final class Client implements Handshakes.Connection {
-        final Handshakes.Place place;
+        final Handshakes.Slot slot;
 
         /** Whether it answers the server's first step at once. */
         boolean answers = true;
@@ -42,12 +43,12 @@ final class HandshakesTest {
         boolean isPushedOut;
 
         Client(String address) {
-            place = handshakes.arrive(this, address);
+            slot = handshakes.arrive(this, address);
         }
 
         Client sendHello() {
-            place.keep(HELLO_BYTES);
-            place.awaitTurn();
+            slot.keep(HELLO_BYTES);
+            slot.enterQueue();
             return this;
         }
 
@@ -65,10 +66,10 @@ final class HandshakesTest {
         }
 
         void answer() {
-            place.compute(() -> {
+            slot.compute(() -> {
                 computed++;
                 isIn = true;
-                place.finish();
+                slot.finish();
             });
         }
 
@@ -96,8 +97,8 @@ final class HandshakesTest {
     private void compute(int count) {
         for (int i = 0; i < count; i++) {
             for (Client next = beginning.poll(); next != null; next = beginning.poll()) {
-                next.place.compute(next::firstStep);
-                next.place.begun();
+                next.slot.compute(next::firstStep);
+                next.slot.begun();
             }
             if (!steps.isEmpty()) {
                 steps.remove().run();
@@ -165,7 +166,7 @@ final class HandshakesTest {
     void aFinishedConnectionCanRenegotiate() {
         Client client = call();
         compute(2);
-        client.place.leave();
+        client.slot.leave();
 
         client.answer();
         compute(1);
@@ -198,7 +199,7 @@ final class HandshakesTest {
 
     @Test
     void nothingIsComputedForAClientThatHasLeft() {
-        crowd(100).forEach(each -> each.place.leave());
+        crowd(100).forEach(each -> each.slot.leave());
         Client next = call();
 
         compute(1_000);
@@ -276,14 +277,55 @@ final class HandshakesTest {
     @Test
     void clientsThatGiveUpWaitingCountForAMinute() {
         List<Client> crowd = crowd(5);
-        crowd.get(2).place.leave();
+        crowd.get(2).slot.leave();
         assertThat(handshakes.turnedAwayLately()).isZero();
 
         now += Patience.MIN_NANOS;
-        crowd.get(3).place.leave();
+        crowd.get(3).slot.leave();
         now += Handshakes.CALM_NANOS - 1;
         assertThat(handshakes.turnedAwayLately()).isOne();
         now++;
         assertThat(handshakes.turnedAwayLately()).isZero();
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, 200);
+    }
+
+    /** {@link Handshakes} checks its counts at each event. This test adds what it sees outside. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noOrderOfEventsLosesAConnectionOrAStep(int seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        handshakes = limitedTo(1 + random.nextInt(8));
+        List<Client> open = new ArrayList<>();
+        for (int event = 0; event < 500; event++) {
+            Client any = open.isEmpty() ? null : open.get(random.nextInt(open.size()));
+            switch (any == null ? 0 : random.nextInt(9)) {
+                case 0, 1 -> {
+                    open.add(new Client("host" + random.nextInt(4)));
+                    open.getLast().answers = random.nextBoolean();
+                }
+                case 2, 3, 4 -> any.sendHello();
+                case 5 -> any.slot.keep(random.nextInt(Handshakes.ROOM_BYTES));
+                case 6 -> {
+                    any.slot.leave();
+                    open.remove(any);
+                }
+                case 7 -> compute(random.nextInt(4));
+                default -> pass(random.nextLong(Patience.MAX_NANOS));
+            }
+            open.removeIf(each -> each.isIn || each.isPushedOut);
+            assertThat(handshakes.outstanding()).isEqualTo(open.size());
+        }
+
+        open.forEach(each -> each.slot.leave());
+        compute(1_000);
+        assertThat(handshakes.outstanding()).isZero();
+        Client first = call();
+        Client second = new Client("b").sendHello();
+        assertThat(first.hasBegun).isTrue();
+        compute(4);
+        assertThat(List.of(first, second)).allMatch(each -> each.isIn);
     }
 }
