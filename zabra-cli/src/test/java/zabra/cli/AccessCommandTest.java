@@ -137,7 +137,7 @@ class AccessCommandTest {
                 .containsPattern("read +allowed")
                 .containsPattern("write +refused");
         assertThat(run("status ~/1.cfg").out())
-                .contains("Access rules keep strangers from writing");
+                .contains("Access rules keep unauthorized clients from writing");
 
         Files.writeString(home.resolve("rules"), "protect /");
         succeed("access apply ~/rules ~/1.cfg");
@@ -145,7 +145,7 @@ class AccessCommandTest {
                 .contains("[server-details-unknown]", "ask as an administrator")
                 .doesNotContain("[purge-off]");
         assertThat(run("status ~/1.cfg").out())
-                .contains("Access rules keep strangers from writing", "[purge-off]")
+                .contains("Access rules keep unauthorized clients from writing", "[purge-off]")
                 .doesNotContain("[server-details-unknown]", "[tree-open]");
         succeed("ensemble ~/1.cfg");
         assertThat(fail("ensemble lead 1 -s @2")).contains("only an administrator");

@@ -461,7 +461,7 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a stranger can join as a server",
+            "an unauthorized server can join",
             "Set member.admit=listed, or require TLS or logins between servers: docs/security.md"),
     RECONFIG_OFF(
             "reconfig-off",
@@ -732,9 +732,9 @@ public enum FindingKind {
             Severity.UNKNOWN,
             StopRule.UNKNOWN,
             "the file names an authentication provider that Zabra lacks",
-            "If this class restricts digest, ip, sasl or x509, strangers get in although your"
-                + " clients work. Protect the znodes with ACLs, and move the clients of any other"
-                + " scheme to these. Then remove the line."),
+            "If this class restricts digest, ip, sasl or x509, unauthorized clients get in although"
+                + " your clients work. Protect the znodes with ACLs, and move the clients of any"
+                + " other scheme to these. Then remove the line."),
     CONFIG_OBSERVER_MASTERS(
             "config-observer-masters",
             Scope.CHECK,

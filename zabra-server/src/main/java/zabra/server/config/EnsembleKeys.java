@@ -40,7 +40,7 @@ final class EnsembleKeys {
                     .means(
                             "ticks without a message before the leader drops a follower, or a"
                                 + " follower its leader; also the longest recurring pause that the"
-                                + " fast failover learns to sit out; required in an ensemble");
+                                + " fast failover learns to tolerate; required in an ensemble");
     static final Applied<Integer> FAILOVER_TIMEOUT =
             KEYS.own("failover.timeoutMs", whole(0, 600_000, "milliseconds"), 500)
                     .provedBy(START)

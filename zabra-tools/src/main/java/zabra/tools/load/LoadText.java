@@ -175,8 +175,8 @@ public record LoadText(int rowsMax, boolean byBytes) {
                 ? join(
                         lines,
                         List.of(
-                                "Many clients read long replies at once, and this client waits for"
-                                        + " its turn. "
+                                "Many clients read long replies at once, and this client waits in"
+                                        + " the queue. "
                                         + FindingKind.SERVER_READ_CROWD.advice()))
                 : lines;
     }

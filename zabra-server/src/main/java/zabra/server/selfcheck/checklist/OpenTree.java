@@ -26,7 +26,7 @@ final class OpenTree {
     static Finding check(ServerConfig config, List<Acl> root, AccessControl access) {
         if (access.keepsStrangersFromRoot()) {
             return FindingKind.TREE_OPEN.fine(
-                    "Access rules keep strangers from writing to /"
+                    "Access rules keep unauthorized clients from writing to /"
                             + (access.state().stored().trial().isPresent()
                                     ? ", but they are only on trial."
                                     : "."));
@@ -46,7 +46,7 @@ final class OpenTree {
                     "The tree is open to everybody: any client may change /.");
         }
         return FindingKind.TREE_OPEN.fine(
-                "The ACL of / keeps strangers from writing. Other ACLs were not read.");
+                "The ACL of / keeps unauthorized clients from writing. Other ACLs were not read.");
     }
 
     /** Which access rules are in force, and what may be wrong with them. */

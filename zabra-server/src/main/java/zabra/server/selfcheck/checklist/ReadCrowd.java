@@ -22,7 +22,7 @@ final class ReadCrowd {
     static Finding finding(LongReplyQueue.Crowd crowd, int waiting) {
         Finding found =
                 FindingKind.SERVER_READ_CROWD.found(
-                        "Many clients read long replies at once, so the server lets them take turns. Reads that have waited for more than a second: %d, for at most %s. Clients that have left meanwhile: %d. Reads that wait now: %d."
+                        "Many clients read long replies at once, so the server answers them in a queue. Reads that have waited for more than a second: %d, for at most %s. Clients that have left meanwhile: %d. Reads that wait now: %d."
                                 .formatted(
                                         crowd.reads(),
                                         Finding.duration(crowd.longestMillis()),

@@ -138,7 +138,7 @@ public final class DeclaredMetrics {
                 .count(s -> s.replica.queued().count());
         t.shared("prep_processor_queue_time_ms", "how long requests waited to be ordered")
                 .percentiles(s -> s.replica.queued());
-        t.shared("prep_processor_queue_size", "messages that were ordered in one turn")
+        t.shared("prep_processor_queue_size", "messages that were ordered in one batch")
                 .summary(s -> s.replica.turns());
         // ZooKeeper has three metrics for what is one step here.
         for (String name :

@@ -154,7 +154,7 @@ public final class ClientPorts {
     public static void declare(MetricTable<ClientPorts> t) {
         t.shared(
                         "outstanding_tls_handshake",
-                        "TLS handshakes that are in progress, or wait for their turn")
+                        "TLS handshakes that are in progress, or wait in the queue")
                 .gauge(s -> s.handshakes.outstanding());
         t.shared("unsuccessful_handshake", "failed TLS handshakes")
                 .count(s -> s.handshakes.failedCount());

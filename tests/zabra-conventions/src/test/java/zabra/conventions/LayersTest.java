@@ -13,18 +13,18 @@ import zabra.server.run.Loggers;
 import zabra.server.serving.ports.ClientPorts;
 import zabra.server.telemetry.events.ServerEvents;
 
-/** A wing of zabra-server uses only the wings above it in the table of ARCHITECTURE.md. */
-final class WingsTest {
+/** A layer of zabra-server uses only the layers above it in the table of ARCHITECTURE.md. */
+final class LayersTest {
     private static final String SERVER = "zabra.server.";
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z]+)` \\|");
 
     @Test
-    void aWingUsesOnlyEarlierWings() throws IOException {
-        List<String> wings = wingsOfThePage();
-        assertThat(inWings().map(WingsTest::wing).distinct())
-                .containsExactlyInAnyOrderElementsOf(wings);
-        assertThat(usesOfLaterWings(wings)).isEmpty();
-        assertThat(usesOfLaterWings(wings.reversed())).isNotEmpty();
+    void aLayerUsesOnlyEarlierLayers() throws IOException {
+        List<String> layers = layersOfThePage();
+        assertThat(inLayers().map(LayersTest::layer).distinct())
+                .containsExactlyInAnyOrderElementsOf(layers);
+        assertThat(usesOfLaterLayers(layers)).isEmpty();
+        assertThat(usesOfLaterLayers(layers.reversed())).isNotEmpty();
     }
 
     @Test
@@ -35,8 +35,8 @@ final class WingsTest {
                 .isEqualTo("zabra.server.events.ServerEvents");
         assertThat(Loggers.of(Loggers.class).getName()).isEqualTo("zabra.server.run.Loggers");
         assertThat(
-                        inWings()
-                                .filter(type -> !type.getPackageName().equals(SERVER + wing(type)))
+                        inLayers()
+                                .filter(type -> !type.getPackageName().equals(SERVER + layer(type)))
                                 .flatMap(type -> type.getMethodCallsFromSelf().stream())
                                 .map(call -> call.getDescription())
                                 .filter(call -> call.contains("getLogger(java.lang.Class)")))
@@ -57,7 +57,7 @@ final class WingsTest {
                 .isEmpty();
     }
 
-    private static List<String> wingsOfThePage() throws IOException {
+    private static List<String> layersOfThePage() throws IOException {
         String page =
                 Files.readString(Repository.ofWorkingDirectory().root().resolve("ARCHITECTURE.md"));
         int start = page.indexOf("## Inside `zabra.server`");
@@ -67,26 +67,26 @@ final class WingsTest {
                 .toList();
     }
 
-    private static List<String> usesOfLaterWings(List<String> wings) {
-        return inWings()
+    private static List<String> usesOfLaterLayers(List<String> layers) {
+        return inLayers()
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .filter(use -> isInAWing(use.getTargetClass()))
+                .filter(use -> isInALayer(use.getTargetClass()))
                 .filter(use ->
-                        wings.indexOf(wing(use.getTargetClass()))
-                                > wings.indexOf(wing(use.getOriginClass())))
+                        layers.indexOf(layer(use.getTargetClass()))
+                                > layers.indexOf(layer(use.getOriginClass())))
                 .map(use -> use.getDescription())
                 .toList();
     }
 
-    private static Stream<JavaClass> inWings() {
-        return Zabra.classes().stream().filter(WingsTest::isInAWing);
+    private static Stream<JavaClass> inLayers() {
+        return Zabra.classes().stream().filter(LayersTest::isInALayer);
     }
 
-    private static boolean isInAWing(JavaClass type) {
+    private static boolean isInALayer(JavaClass type) {
         return type.getPackageName().startsWith(SERVER);
     }
 
-    private static String wing(JavaClass type) {
+    private static String layer(JavaClass type) {
         return type.getPackageName().split("\\.", -1)[2];
     }
 }
