@@ -161,6 +161,19 @@ final class NextRestartTest {
         }
     }
 
+    /** The server's process may have another sandbox and working directory than the check. */
+    @Test
+    void theServerTestsTheFilesOfItsNextFlagsItself() throws Exception {
+        try (var _ = start()) {
+            Files.writeString(home.resolve("java.env"), "SERVER_JVMFLAGS=-Xlog:gc:gone/gc.log\n");
+            List<String> sums = ProcessFlags.ofThisProcess(Optional.of(file)).files();
+            List<String> variables = List.of("ZABRA_CHECK_FLAGS=-Xlog:gc:gone/gc.log\n");
+            LocalTarget.of(new DataLocation(file, null))
+                    .noteFlags(new NextFlags(sums, List.of(), variables, List.of()));
+            assertThat(awaitStatus("restart-fails")).contains("cannot write gone/gc.log");
+        }
+    }
+
     private static NextFlags failed(Path checked) {
         return NextFlags.NONE.with(
                 new NextFlags.Result(checked.toString(), List.of("data-memory")));

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param files the checksums of the environment files that the check has read
  * @param properties the system properties, as {@code NAME=VALUE}
- * @param variables the environment variables that set keys, in the same form
+ * @param variables the environment variables that set keys or name the JVM's files, in the same
+ *     form
  * @param untried the JVM flags whose effect no trial shows
  * @param result empty if the check has overridden keys, and from a check of release 0.8.0
  */

@@ -189,8 +189,20 @@ public final class CheckCommand extends Subcommand {
         if (damaged.isPresent()) {
             return preflight.refuseProgram(damaged.get(), file, overrides, offline);
         }
-        LogSettings.check(file).ifPresent(problem -> preflight.addLogProblem(file, problem));
-        return preflight.checkConfig(file, overrides, offline, LogSettings.describe(file));
+        try {
+            LogSettings.check(file).ifPresent(problem -> preflight.addLogProblem(file, problem));
+            return preflight.checkConfig(file, overrides, offline, LogSettings.describe(file));
+        } catch (VirtualMachineError e) {
+            throw e;
+        } catch (Error e) {
+            // The server runs on the same JDK, whose classes fail like this without their files.
+            e.printStackTrace(report.err());
+            return preflight.refuseProgram(
+                    "Java has failed: " + e + ". Check the JDK and the jars.",
+                    file,
+                    overrides,
+                    offline);
+        }
     }
 
     private Kind kind() {

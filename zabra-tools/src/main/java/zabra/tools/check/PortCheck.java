@@ -59,10 +59,15 @@ final class PortCheck {
                                     .filter(holder -> holder.pid() == server.pid())
                                     .isPresent();
             if (!mayBeOwn) {
-                port.bindError()
-                        .ifPresent(why -> report.add(taken(port, why).as(Severity.BLOCKER)));
+                port.bindError().ifPresent(why -> report.add(takenJmx(port, why)));
             }
         }
+    }
+
+    private static Finding takenJmx(NeededPort port, String why) {
+        return FindingKind.PORT_TAKEN
+                .found(taken(port, why).text(), "Choose another port for JMX.")
+                .as(Severity.BLOCKER);
     }
 
     private static Finding taken(NeededPort port, String why) {

@@ -74,7 +74,7 @@ public final class Preflight {
         report.about("the environment").add(FindingKind.ENVIRONMENT_UNTRIED.found(warning));
     }
 
-    /** Reports only a damaged jar, because the other checks may need its classes. */
+    /** Reports a damaged jar or JDK, and checks nothing else, because that may need their files. */
     public CheckReport refuseProgram(
             String problem, Path file, List<String> overrides, boolean offline) {
         addEnvironmentProblem(problem);
@@ -84,8 +84,8 @@ public final class Preflight {
                         new CheckResult(file, overrides)
                                 .tell(new DataLocation(file, null), report.blockers());
             }
-        } catch (LinkageError e) {
-            // The server notices the changed jar itself, and answers "unknown".
+        } catch (Error e) {
+            // The server notices the changed file itself, and answers "unknown".
         }
         return report;
     }

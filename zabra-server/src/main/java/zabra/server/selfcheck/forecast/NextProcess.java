@@ -1,6 +1,7 @@
 package zabra.server.selfcheck.forecast;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import zabra.server.config.ConfigSource;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
+import zabra.server.serving.start.JvmFiles;
 import zabra.server.serving.start.ProcessFlags;
 import zabra.server.serving.start.ProgramFiles;
 
@@ -122,6 +124,19 @@ public final class NextProcess {
             Properties properties = new Properties();
             properties.putAll(byName(otherFlags().get().properties()));
             return source.readAgain(byName(otherFlags().get().variables()), properties);
+        }
+
+        /**
+         * Tests the files that the next JVM's flags name, as far as those flags are known. The
+         * check has tested them too, but outside a service's sandbox and working directory.
+         */
+        List<JvmFiles.Problem> jvmProblems() {
+            if (environment.isEmpty()) {
+                return JvmFiles.problems(
+                        ManagementFactory.getRuntimeMXBean().getInputArguments(), System.getenv());
+            }
+            return checked.map(flags -> JvmFiles.ofCheck(byName(flags.variables())))
+                    .orElse(List.of());
         }
 
         /** The names of the changed flags that nothing can try. A removed agent harms no start. */

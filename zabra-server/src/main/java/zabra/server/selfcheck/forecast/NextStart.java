@@ -1,7 +1,6 @@
 package zabra.server.selfcheck.forecast;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -78,8 +77,6 @@ public final class NextStart {
     // As the start has found them.
     private final List<Optional<Object>> directories;
     private final NextProcess process;
-
-    private final List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
 
     /** A failed login may lock an account, so the same files and keys are seldom tried again. */
     private List<Object> triedLogins;
@@ -250,17 +247,12 @@ public final class NextStart {
     /** Adds the changes that a check has tried. Returns a finding for those that no check has. */
     private Optional<Finding> checkProcess(
             NextProcess.Changes files, Map<String, Set<Proof>> changed) throws IOException {
-        if (files.environment().isEmpty()) {
-            StartTrial.refuse(
-                    JvmFiles.problems(flags, System.getenv()).stream()
-                            .map(JvmFiles.Problem::text)
-                            .findFirst());
-        }
+        StartTrial.refuse(files.jvmProblems().stream().map(JvmFiles.Problem::text).findFirst());
         if (files.checked().isPresent()) {
             files.environment().forEach(file -> changed.put(file.toString(), Set.of(Proof.START)));
             files.program().stream()
                     .limit(1)
-                    .forEach(_ -> changed.put("the program", Set.of(Proof.START)));
+                    .forEach(_ -> changed.put("the jars or the JDK", Set.of(Proof.START)));
             files.untriedFlags().forEach(flag -> changed.put(flag, Set.of(Proof.NONE)));
         }
         return files.unchecked()

@@ -37,7 +37,16 @@ public final class JvmFiles {
      */
     public record Problem(String text, boolean ofThisUser) {}
 
+    /** bin/zabra puts the flags that it keeps from the JVM of a check into this variable. */
+    private static final String KEPT_FLAGS = "ZABRA_CHECK_FLAGS";
+
     private JvmFiles() {}
+
+    /** Whether {@link #ofCheck} reads this variable, which has the form NAME=VALUE. */
+    static boolean reads(String variable) {
+        String name = variable.split("=", 2)[0];
+        return name.equals(KEPT_FLAGS) || LOG_DIRECTORIES.contains(name);
+    }
 
     /** For the flags that bin/zabra has kept from the JVM of a check. */
     public static List<Problem> ofCheck(Map<String, String> environment) {
@@ -45,7 +54,7 @@ public final class JvmFiles {
     }
 
     static List<String> keptFromCheck(Map<String, String> environment) {
-        return environment.getOrDefault("ZABRA_CHECK_FLAGS", "").lines().toList();
+        return environment.getOrDefault(KEPT_FLAGS, "").lines().toList();
     }
 
     /** The files of the agents among these flags. */
@@ -81,7 +90,7 @@ public final class JvmFiles {
                                         + System.getProperty("user.name")
                                         + " cannot write "
                                         + log.group(1)
-                                        + ". Check that its directory exists.",
+                                        + ". Check that its directory exists, and is writable.",
                                 true));
             }
         }

@@ -51,7 +51,9 @@ public final class ProcessFlags {
         return new NextFlags(
                 List.copyOf(StartFiles.environment(config).values()),
                 lines(System.getProperties()).toList(),
-                lines(System.getenv()).filter(ConfigReader::setsKey).toList(),
+                lines(System.getenv())
+                        .filter(line -> ConfigReader.setsKey(line) || JvmFiles.reads(line))
+                        .toList(),
                 untried());
     }
 

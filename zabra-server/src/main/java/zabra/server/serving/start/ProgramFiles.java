@@ -43,11 +43,9 @@ public record ProgramFiles(Map<Path, String> stamps) {
     static ProgramFiles read(Path java, List<Path> jars, Stream<Path> settings) {
         Map<Path, String> stamps = new TreeMap<>();
         Stream.of(
-                        Stream.of(
-                                        "bin/java",
-                                        "lib/modules",
-                                        "lib/server/" + System.mapLibraryName("jvm"))
+                        Stream.of("bin/java", "lib/server/" + System.mapLibraryName("jvm"))
                                 .map(java::resolve),
+                        below(java.resolve("lib"), 1),
                         jars.stream(),
                         besideFirst(jars))
                 .flatMap(Function.identity())

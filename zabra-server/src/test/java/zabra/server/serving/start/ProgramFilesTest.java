@@ -46,6 +46,7 @@ final class ProgramFilesTest {
         "lib/a.jar, lib/a.jar",
         "lib/new.jar, lib/new.jar",
         "jdk/lib/modules, jdk/lib/modules",
+        "jdk/lib/tzdb.dat, jdk/lib/tzdb.dat",
         "etc/java.security, jdk/conf/security/java.security",
         "jdk/conf/new.properties, jdk/conf/new.properties",
         "own, own"
