@@ -10,7 +10,8 @@ set --
 # shellcheck source=bin/launcher/shell.sh
 . "$ZOOBINDIR/launcher/shell.sh"
 
-# Sets `zabra_failure` to the reason why the running server could not start again in the way in which it was started.
+# Sets `zabra_failure` to the reason why the running server could not start again. A server with a pid file needs the
+# files of zkServer.sh. Any other server is a service, which needs only its user.
 try_start() {
     # shellcheck source=bin/launcher/start.sh
     . "$ZOOBINDIR/launcher/start.sh"

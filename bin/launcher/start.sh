@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The steps of `zkServer.sh start` before it launches the server. `zkServer.sh restart` runs these steps before it stops the
-# server, and `zabra check` runs them, too. So the steps change nothing, and a new step belongs into start_problem.
+# server, and `zabra check` runs them, too. A step must change nothing. Put a new step in start_problem.
 : "${config?}" "${ZOOCFGDIR?}" "${ZOOKEEPER_PREFIX?}" "${ZOO_LOG_DIR?}"
 
 # The command that changes to the user of the server. It is empty if this user runs the server.
@@ -21,7 +21,7 @@ complete_flags() {
 # can_write PATH: whether the server's user can write the path, or create it with its directories.
 can_write() {
     local path=$1 inside=
-    # The shell creates the missing target of a link, but not the directory of that target.
+    # Tests the target of a broken link. readlink fails if even the directory of that target is missing.
     [[ ! -L $path || -e $path ]] || path=$(readlink -f "$path") || return
     while [[ ! -e $path && ! -L $path ]]; do
         path=$(dirname "$path")

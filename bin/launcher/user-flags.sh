@@ -78,6 +78,12 @@ drop_server_flags() {
     more=(${checking:+-Dzabra.log.consoleOnly=true} ${kept[@]+"${kept[@]}"})
 }
 
+# Whether it is certain that JMX asks for a password. The user's flags may override the default that JMXPORT adds.
+jmx_needs_password() {
+    local name=-Dcom.sun.management.jmxremote.authenticate given=" ${more[*]:-}"
+    ! chosen "$name=false" || { [[ ${given##*" $name="} == true* && -z ${_JAVA_OPTIONS:-} ]] && ! has_hidden_flags; }
+}
+
 # harmless_flags FLAG...: puts the flags that take nothing from a server into the array `kept`. A check also keeps what the
 # JVM can test without harm.
 harmless_flags() {
@@ -88,13 +94,13 @@ harmless_flags() {
         case $flag in
             "$jmx".port=* | "$jmx".rmi.port=* | "$jmx".local.port=*)
                 # The JVM tests the password file only if it opens a port.
-                [ -z "$checking" ] || chosen "$jmx.authenticate=false" ||
+                [ -z "$checking" ] || ! jmx_needs_password ||
                     kept+=("${flag%%=*}=0" "$jmx.host=127.0.0.1" "$jmx.password.toHashes=false")
                 ;;
-            -javaagent:* | -agentpath:* | -agentlib:jdwp* | -Xrunjdwp* | "$jmx".host=* | -Dcom.sun.management.config.file=*) ;;
+            -javaagent:* | -agentpath:* | -agentlib:jdwp* | -Xrunjdwp* | "$jmx".host=*) ;;
             # These write no file, and nothing into the output.
             -Xlog:disable | -Xlog:*:stderr | -Xlog:*:stderr:*) kept+=("$flag") ;;
-            -Xlog* | -XX:StartFlightRecording* | -XX:+AlwaysPreTouch) ;;
+            -Xlog* | -XX:LogFile=* | -XX:+LogVMOutput | -XX:+LogCompilation | -XX:StartFlightRecording* | -XX:+AlwaysPreTouch) ;;
             # They would print into the output.
             -verbose* | -XX:+Print*) ;;
             # The running server may hold the memory that a restart will set free.
@@ -113,7 +119,7 @@ reserves_memory() {
 # Whether flags stand in a file or in quotes. drop_server_flags cannot remove those that take the server's ports or memory.
 has_hidden_flags() {
     local own="${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
-    [[ $own == *[\"\']* || " $own ${more[*]:-}" =~ [[:space:]](@|-XX:VMOptionsFile=|-XX:Flags=) ]]
+    [[ $own == *[\"\']* || " $own ${more[*]:-}" =~ [[:space:]](@|-XX:VMOptionsFile=|-XX:Flags=|-Dcom.sun.management.config.file=) ]]
 }
 
 # collect_flags COMMAND

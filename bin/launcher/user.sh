@@ -45,7 +45,8 @@ check_problem() {
     case $? in 0 | 137) ;; *) printf '%s\n' "$said" | grep -v $'^\t' | sed -n '$s/^\(zabra: \)\{0,1\}//p' ;; esac
 }
 
-# owner_problem [PROBLEMS]: prints why root can run this server and the owner cannot. Prints nothing if the owner can.
+# owner_problem [KNOWN]: prints why root can run this server and the owner cannot. Prints nothing if the owner can.
+# KNOWN has the reasons that the caller has found already.
 owner_problem() {
     local problem
     problem=$(file_problems)
@@ -61,10 +62,12 @@ owner_problem() {
 # The setpriv of BusyBox cannot change the user.
 can_change_user() { [[ $(setpriv --help 2>&1) == *--reuid* ]]; }
 
-# Prints why the running server could not start again with its present user and groups. A service keeps that user.
+# Prints why the running server could not start again with its present user and groups. systemd would use the same user.
 service_problem() (
     local pid ids problem
-    read -r pid 2>/dev/null <"$(setting dataDir)/version-2/zabra.lock" && is_this_server "$(command_line "$pid")" || return 0
+    read -r pid 2>/dev/null <"$(setting dataDir)/version-2/zabra.lock" || return 0
+    # Root may check a draft of zoo.cfg, which the service does not read.
+    [ "$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | tail -n 1)" -ef "$config" ] || return 0
     # The real user, the real group, and the further groups.
     # shellcheck disable=SC2207
     ids=($(sed -nE 's/^[UG]id:.([0-9]+).*/\1/p; s/^Groups:.//p' "/proc/$pid/status" 2>/dev/null))

@@ -11,8 +11,8 @@ import zabra.admin.survey.MemberStatus;
 public final class Findings {
 
     /**
-     * The advice of a server that only a check can tell more. A check replaces this advice, so
-     * servers and commands of all releases must have the same text.
+     * A server gives this advice after a change that only a check can try. A check replaces this
+     * advice, so servers and commands of all releases must have the same text.
      */
     public static final String CHECK_THERE =
             "Run zabra check zoo.cfg on its machine, as the server's user. That check tries the"

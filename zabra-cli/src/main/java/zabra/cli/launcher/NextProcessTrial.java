@@ -1,5 +1,6 @@
 package zabra.cli.launcher;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -7,13 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import zabra.server.config.ConfigReader;
+import zabra.server.config.LoadedConfig;
 import zabra.server.run.ServerExit;
 import zabra.server.serving.start.JvmFiles;
+import zabra.storage.FailureText;
+import zabra.storage.StorageException;
 
 /**
  * The main class with which {@code zkServer.sh restart} tries the next process, while the old
- * server still runs. It reads the jars, the files of the JVM's flags, and the configuration. It
- * leaves the rest to {@code zabra check}, because a restart must not wait for the data or a KDC.
+ * server still runs. It reads the jars, the files of the JVM's flags, and the configuration with
+ * its directories. It leaves the rest to {@code zabra check}, because a restart must not wait for
+ * the data or a KDC.
  */
 public final class NextProcessTrial {
     private NextProcessTrial() {}
@@ -36,6 +41,17 @@ public final class NextProcessTrial {
 
     private static boolean reads(Path file, PrintWriter err) {
         ConfigReader reader = ConfigReader.ofThisProcess();
-        return ForegroundServer.read(reader, file, List.of(), err, new ArrayList<>()) != null;
+        LoadedConfig loaded =
+                ForegroundServer.read(reader, file, List.of(), err, new ArrayList<>());
+        if (loaded == null) {
+            return false;
+        }
+        try {
+            loaded.config().dirs().verify();
+            return true;
+        } catch (IOException | StorageException e) {
+            err.println("zabra: " + FailureText.of(e));
+            return false;
+        }
     }
 }

@@ -28,7 +28,9 @@ public final class ServerJars {
      */
     record Jar(String name, String className) {}
 
-    /** The native libraries are not listed, because only some settings need them. */
+    /**
+     * The jars of other commands are not listed, nor are BoringSSL and the native part of epoll.
+     */
     static final List<Jar> NEEDED =
             List.of(
                     new Jar("jackson-core", "tools.jackson.core.JsonToken"),
@@ -54,6 +56,7 @@ public final class ServerJars {
                             "prometheus-metrics-model",
                             "io.prometheus.metrics.model.snapshots.Labels"),
                     new Jar("slf4j-api", "org.slf4j.Logger"),
+                    new Jar("snappy-java", "org.xerial.snappy.SnappyOutputStream"),
                     new Jar("zabra-admin", "zabra.admin.findings.Finding"),
                     new Jar("zabra-cli", "zabra.cli.Main"),
                     new Jar("zabra-consensus", "zabra.consensus.zab.Zab"),

@@ -18,13 +18,16 @@ final class CheckResult {
     private final Path file;
     private final boolean isOverridden;
     private final NextFlags flags;
-    private final ProgramFiles program = ProgramFiles.read();
+    private final ProgramFiles program;
 
     /**
-     * Takes the state of the files. Call it first, because somebody may change a file while the
-     * check reads the data.
+     * Takes the checksums of the environment files. Call it first, because somebody may change a
+     * file while the check reads the data.
+     *
+     * @param program the state of the jars before the check has read them
      */
-    CheckResult(Path file, List<String> overrides) {
+    CheckResult(Path file, List<String> overrides, ProgramFiles program) {
+        this.program = program;
         this.file = file;
         isOverridden = !overrides.isEmpty();
         flags = ProcessFlags.ofThisProcess(Optional.of(besideEnvironment(file)));
@@ -38,8 +41,8 @@ final class CheckResult {
 
     /**
      * @param blockers the ids of the blocking findings
-     * @return the advice for the case that the server still asks for a check. It is empty if this
-     *     check has failed, because the report then names the cause
+     * @return what the user should do if the server still reports that no check has passed. Empty
+     *     if this check has failed, because the report then names the cause
      */
     Optional<String> tell(DataLocation server, List<String> blockers) {
         NextFlags told =

@@ -60,7 +60,7 @@ final class EnsembleCheck {
     }
 
     /**
-     * The server of the checked file may advise the very check that runs now.
+     * Keeps the check from advising itself. The server's own finding may say "Run zabra check".
      *
      * @param advice replaces that advice. If it is empty, the report leaves out the finding
      */

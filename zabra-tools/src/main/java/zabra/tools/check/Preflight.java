@@ -17,6 +17,7 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.serving.start.ProgramFiles;
 import zabra.storage.StorageException;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
@@ -40,6 +41,7 @@ public final class Preflight {
     private final ClientSettings settings;
     private final List<Credential> credentials;
     private final Duration wait;
+    private final ProgramFiles program = ProgramFiles.read();
 
     /**
      * @param wait how long to wait for the servers to become healthy
@@ -81,7 +83,7 @@ public final class Preflight {
         try {
             if (!offline) {
                 var _ =
-                        new CheckResult(file, overrides)
+                        new CheckResult(file, overrides, program)
                                 .tell(new DataLocation(file, null), report.blockers());
             }
         } catch (Error e) {
@@ -93,7 +95,7 @@ public final class Preflight {
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
     public CheckReport checkConfig(
             Path file, List<String> overrides, boolean offline, ServerLog log) {
-        CheckResult result = new CheckResult(file, overrides);
+        CheckResult result = new CheckResult(file, overrides, program);
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
         if (loaded.isPresent()) {
             DataDirs dirs = loaded.get().config().dirs();
@@ -141,6 +143,8 @@ public final class Preflight {
             if (servers.isMigrated() && zooKeeper.isEmpty()) {
                 report.beQuiet();
             }
+        } else if (!offline) {
+            var _ = result.tell(new DataLocation(file, null), report.blockers());
         }
         return report;
     }

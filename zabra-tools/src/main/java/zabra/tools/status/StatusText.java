@@ -58,7 +58,7 @@ public final class StatusText {
         return String.join("\n", lines);
     }
 
-    /** A stop needs newer evidence than the findings, so no finding may explain an "unknown". */
+    /** The reasons for an "unknown" that no finding shows. A stop needs newer evidence. */
     private static List<String> unexplained(Assessment.Stop stop, List<Assessment.Line> shown) {
         return stop.mayStop().equals(StopVerdict.Answer.UNKNOWN.word())
                         && shown.stream()

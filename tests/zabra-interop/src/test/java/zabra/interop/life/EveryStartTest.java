@@ -189,6 +189,7 @@ final class EveryStartTest {
         long pid = server().orElseThrow().pid();
         String[][] faults = {
             {"lib/netty-handler-*", "head -c 99999 kept >$file", "netty-handler is missing"},
+            {"lib/snappy-*", ":", "snappy-java is missing"},
             {"lib/zabra-tree-*", ":", "zabra-tree is missing"},
             {
                 "lib/netty-buffer-*",
@@ -198,6 +199,13 @@ final class EveryStartTest {
             {"data/new/*.out", "mkdir $file", "cannot write"},
             {"conf/java.env", "(cat kept; echo JVMFLAGS=-Xms1g) >$file", "Initial heap size"},
             {"conf/java.env", "(cat kept; echo JVMFLAGS=-javaagent:kept) >$file", "is damaged"},
+            {
+                "conf/java.env",
+                "(cat kept; echo JMXPORT=9 SERVER_JVMFLAGS+=\\'"
+                        + " -Dcom.sun.management.jmxremote.authenticate=true\\') >$file",
+                "Password file"
+            },
+            {"conf/zoo.cfg", "(cat kept; echo dataLogDir=/dev/null/log) >$file", "/dev/null"},
             {"conf/zoo.cfg", "(cat kept; echo tickTime=soon) >$file", "tickTime"}
         };
         for (String[] fault : faults) {
@@ -213,6 +221,8 @@ final class EveryStartTest {
                             .formatted((Object[]) fault));
             assertThat(server().orElseThrow().pid()).as(fault[1]).isEqualTo(pid);
         }
+        run("! _JAVA_OPTIONS=-Xmx4m zkServer.sh restart");
+        assertThat(server().orElseThrow().pid()).as("a heap of 4 MB").isEqualTo(pid);
         run("zabra status conf/zoo.cfg | grep 'the last zabra check on its machine has found'");
         run("zabra check conf/zoo.cfg; ! zabra status conf/zoo.cfg | grep '\\[restart-[fu]'");
         run("zkServer.sh restart");
@@ -249,6 +259,11 @@ final class EveryStartTest {
                     "JMXPORT=%d zabra check conf/zoo.cfg | grep 'BLOCKING  the JMX port'"
                             .formatted(taken.getLocalPort()));
         }
+    }
+
+    @Test
+    void aClassPathThatTheLocaleCannotEncodeHarmsNoStart() throws Exception {
+        assertRefusesAStrangerAfter("LC_ALL=C CLASSPATH=$'/j\\xc3\\xb6rg.jar' zkServer.sh start");
     }
 
     @Test

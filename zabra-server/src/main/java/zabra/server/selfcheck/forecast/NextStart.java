@@ -233,7 +233,7 @@ public final class NextStart {
         }
         files.flagsOfLogins(next).forEach(flag -> changed.put(flag, Set.of(Proof.NONE)));
         Optional<Finding> unchecked = checkProcess(files, changed);
-        // The finding about a refused configuration has the same advice.
+        // Reports the changed flags once: a refused configuration already asks for a check.
         if (!awaitsFlags) {
             unchecked.ifPresent(found::add);
         }

@@ -58,11 +58,11 @@ public final class JvmFiles {
     }
 
     /** The files of the agents among these flags. */
-    static Stream<Path> agents(List<String> flags) {
+    static Stream<String> agents(List<String> flags) {
         return flags.stream()
                 .map(AGENT::matcher)
                 .filter(Matcher::matches)
-                .map(agent -> Path.of(agent.group(2)));
+                .map(agent -> agent.group(2));
     }
 
     public static List<Problem> problems(List<String> flags, Map<String, String> environment) {

@@ -6,9 +6,12 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -18,7 +21,8 @@ import zabra.server.config.StartFiles;
  * The state of the installation that this process runs: the jars, the JDK, and the JDK's
  * configuration. Two states differ if somebody has changed, added or removed one of these files.
  *
- * @param stamps the size and time of each readable file, or the checksum of a small file
+ * @param stamps the checksum of each file of the configuration, and the size and time of each other
+ *     readable file
  */
 public record ProgramFiles(Map<Path, String> stamps) {
 
@@ -29,14 +33,15 @@ public record ProgramFiles(Map<Path, String> stamps) {
         Path java = Path.of(System.getProperty("java.home"));
         List<Path> classPath =
                 Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
-                        .map(Path::of)
+                        .flatMap(ProgramFiles::path)
                         .toList();
         Stream<Path> agents =
-                JvmFiles.agents(ManagementFactory.getRuntimeMXBean().getInputArguments());
+                JvmFiles.agents(ManagementFactory.getRuntimeMXBean().getInputArguments())
+                        .flatMap(ProgramFiles::path);
         // A second = in this flag makes the file replace the JDK's own.
         Stream<Path> security =
                 Stream.ofNullable(System.getProperty("java.security.properties"))
-                        .map(name -> Path.of(name.replaceFirst("^=?(file:)?", "")));
+                        .flatMap(name -> path(name.replaceFirst("^=?(file:)?", "")));
         return read(java, Stream.concat(classPath.stream(), agents).toList(), security);
     }
 
@@ -50,15 +55,31 @@ public record ProgramFiles(Map<Path, String> stamps) {
                         besideFirst(jars))
                 .flatMap(Function.identity())
                 .distinct()
-                .map(Path::toFile)
-                .filter(file -> file.isFile() && file.canRead())
-                .forEach(file ->
-                        stamps.put(file.toPath(), file.length() + " " + file.lastModified()));
+                .forEach(file -> stamp(file).ifPresent(stamp -> stamps.put(file, stamp)));
         stamps.putAll(
                 StartFiles.checksums(
                         Stream.concat(below(java.resolve("conf"), DEPTH_MAX), settings)
                                 .filter(Files::isRegularFile)));
         return new ProgramFiles(stamps);
+    }
+
+    /** Empty if this locale cannot encode the name. The JVM cannot open such a file either. */
+    private static Stream<Path> path(String name) {
+        try {
+            return Stream.of(Path.of(name));
+        } catch (InvalidPathException e) {
+            return Stream.empty();
+        }
+    }
+
+    private static Optional<String> stamp(Path file) {
+        try {
+            return Optional.of(Files.readAttributes(file, BasicFileAttributes.class))
+                    .filter(found -> found.isRegularFile() && Files.isReadable(file))
+                    .map(found -> found.size() + " " + found.lastModifiedTime().toMillis());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** The scripts put each jar of the directory lib on the class path, so a new jar counts. */
