@@ -43,5 +43,11 @@
             <artifactId>jspecify</artifactId>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-fixtures</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.PlantedBug;
 import zabra.simulator.machine.Tampering;
 import zabra.storage.DelegatingDisk;
 import zabra.storage.Disk;
@@ -60,17 +61,7 @@ class DiskLossTest {
     @Test
     void aVerdictOnAServerInsteadOfItsHistoryIsFound(@TempDir Path directory) throws Exception {
         String found =
-                new ChangedSource(
-                                Path.of(
-                                        "../zabra-consensus/src/main/java/zabra/consensus/zab/VoteFilter.java"))
-                        .replace(
-                                "History own = member.history();",
-                                """
-                                if (reported.containsKey(vote.leader())) {
-                                    return Verdict.REFUSED;
-                                }
-                                History own = member.history();
-                                """)
+                PlantedBug.named("a verdict is on a server instead of its history")
                         .run(FirstBrokenRule.class, directory);
         assertThat(found).isEqualTo("servers serve soon after their disks return");
     }

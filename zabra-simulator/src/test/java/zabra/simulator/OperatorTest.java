@@ -10,14 +10,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.fixtures.PlantedBug;
 import zabra.simulator.check.RuleCounts;
 
 /** Runs the simulated operator, also with bugs that are planted in copies of the rules. */
 @Tag("slow")
 final class OperatorTest {
-    private static final Path RULES =
-            Path.of("../zabra-recovery/src/main/java/zabra/recovery/Rules.java");
     private static final int SEEDS = 5_000;
     private static final String LOSS = "disappears only if a plan says so";
 
@@ -52,56 +51,39 @@ final class OperatorTest {
     @Test
     @Tag("soak")
     void findsThatTheEpochIsNotRaised() throws Exception {
-        ChangedSource planted =
-                new ChangedSource(RULES)
-                        .replace(
-                                "return Zxid.of(epoch, 1 +",
-                                "return Zxid.of(Zxid.epoch(lastZxid), 1 +");
-        assertFound(planted, LOSS + "|takes effect");
+        assertFound(PlantedBug.named("the epoch is not raised"), LOSS + "|takes effect");
     }
 
     /** Release 0.3.0 did so: a server that had served the restored tree got a higher epoch. */
     @Test
     @Tag("soak")
     void findsThatGoingBackLetsAShorterLogWin() throws Exception {
-        String current = "(hasJoined ? epochs.accepted() : saved.currentEpoch())";
-        ChangedSource planted =
-                new ChangedSource(RULES)
-                        .replace(
-                                "long oldEpoch = saved.currentEpoch();",
-                                "long oldEpoch = !isExact ? "
-                                        + current
-                                        + " : saved.currentEpoch();")
-                        .replace("restored + EPOCH_STEP + 1", "restored + EPOCH_STEP");
-        assertFound(planted, LOSS);
+        assertFound(PlantedBug.named("going back lets a shorter log win"), LOSS);
     }
 
     /** Release 0.4.0 did so: a server that had missed an election excluded the old data. */
     @Test
     @Tag("soak")
     void findsThatAnInferredModeShutsAServerOut() throws Exception {
-        ChangedSource planted =
-                new ChangedSource(RULES)
-                        .replace("isExact(mark, saved, data)", "restored <= saved.currentEpoch()");
-        assertFound(planted, "after going back and its advice: no advice helps");
+        assertFound(
+                PlantedBug.named("an inferred mode shuts a server out"),
+                "after going back and its advice: no advice helps");
     }
 
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = ';',
-            textBlock =
-                    """
-                    one restored server leads the others; Optional.of(newerThanReplaced); Optional.empty()
-                    going back forgets its promises; Math.max(epochs.accepted(), data.acceptedEpoch()); saved.acceptedEpoch()
-                    a server excludes the new leader; restored + EPOCH_STEP + 1; restored + EPOCH_STEP + 2
-                    a server without its old data votes; new Exclusion(NO_DATA,; new Exclusion(EMPTY,
-                    """)
-    void findsABugInTheRules(String bug, String right, String wrong) throws Exception {
-        assertFound(new ChangedSource(RULES).replace(right, wrong), "");
+    @ValueSource(
+            strings = {
+                "one restored server leads the others",
+                "going back forgets its promises",
+                "a server excludes the new leader",
+                "a server without its old data votes"
+            })
+    void findsABugInTheRules(String bug) throws Exception {
+        assertFound(PlantedBug.named(bug), "");
     }
 
-    private void assertFound(ChangedSource planted, String rule) throws Exception {
+    private void assertFound(PlantedBug planted, String rule) throws Exception {
         String report = planted.run(Search.class, directory, SEEDS, rule);
         System.out.println(report);
         assertThat(report).contains("BROKEN");

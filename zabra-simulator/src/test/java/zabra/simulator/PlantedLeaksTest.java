@@ -8,65 +8,51 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.PlantedBug;
 
 /**
  * Plants ways around the access rules in copies of the server's sources. The model must find each.
  */
 @Tag("slow")
 class PlantedLeaksTest {
-    private static final Path PEER = Path.of("../zabra-peer/src/main/java/zabra/peer");
     private static final String RULES_HOLD = "the access rules hold";
 
     @TempDir Path directory;
 
     @Test
     void aMultiOfWhichOnlyTheFirstPartIsCheckedIsFound() throws Exception {
-        assertFound(
-                "access/RequestNeeds.java",
-                "part < request.parts()",
-                "part < Math.min(1, request.parts())",
-                RULES_HOLD);
+        assertFound("only the first part of a multi is checked", RULES_HOLD);
     }
 
     @Test
     void aLeaderThatTrustsForwardedWritesIsFound() throws Exception {
-        assertFound(
-                "replica/Proposer.java",
-                "if (!access.allows(request))",
-                "if (request instanceof zabra.peer.exchange.ClientRequest &&"
-                        + " !access.allows(request))",
-                RULES_HOLD);
+        assertFound("a leader trusts forwarded writes", RULES_HOLD);
     }
 
     @Test
     void eventsOfWatchesFromBeforeTheRulesAreFound() throws Exception {
         assertFound(
-                "Peer.java",
-                "eventGate::passes",
-                "zabra.tree.watch.EventFilter.ALL",
+                "watches from before the rules get all events",
                 "an event has a watch and a change");
     }
 
     @Tag("soak")
     @Test
     void aReadThatHasWaitedBehindAChangeOfTheRulesIsFound() throws Exception {
-        assertFound("replica/Responder.java", "!access.allows(request)", "false", RULES_HOLD);
+        assertFound("a read that has waited is not checked again", RULES_HOLD);
     }
 
     @Tag("soak")
     @Test
     void missedEventsOfRestoredWatchesAreFound() throws Exception {
         assertFound(
-                "read/ReadExecutor.java",
-                "eventGate.passes(watcher, type, path)",
-                "true",
+                "restored watches get all missed events",
                 "a restored watch reports missed changes");
     }
 
-    private void assertFound(String file, String right, String wrong, String rule)
+    private void assertFound(String bug, String rule)
             throws IOException, ReflectiveOperationException {
-        ChangedSource leak = new ChangedSource(PEER.resolve(file)).replace(right, wrong);
-        assertThat(leak.run(FirstViolation.class, directory)).startsWith(rule);
+        assertThat(PlantedBug.named(bug).run(FirstViolation.class, directory)).startsWith(rule);
     }
 
     /** The first rule that a seed breaks. */

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.fixtures.PlantedBug;
 
 /**
  * Plants a bug in a copy of the client's source, compiles it, and expects the simulator to find it.
  */
 @Tag("soak")
 final class PlantedRecipeBugsTest {
-    private static final Path SOURCES = Path.of("../zabra-client/src/main/java/zabra/client");
     private static final int SEEDS = 3_000;
 
     @TempDir Path directory;
@@ -25,17 +25,16 @@ final class PlantedRecipeBugsTest {
             delimiter = ';',
             textBlock =
                     """
-                    pings extend the lease; session/Lease; void onAnswer(Stamp stamp, long now) {; 'void onAnswer(Stamp stamp, long now) { endMillis = stamp.sentMillis() + timeoutMillis * 5 / 8;'; before its znode
-                    isHeld ignores the clock; recipes/Grant; contender.session.machine().leaseNowMillis() < endMillis; true; before its znode
-                    readers ignore writers; recipes/Ticket; || other.kind != Kind.READ; ''; one holder|fencing
-                    a lost create is forgotten; recipes/Contender; uncertain |= error.isUncertain(); uncertain = false; every lock|no ticket
-                    a cache misses deletes between connections; recipes/TreeLoader; toWalk.addAll(znodes.keySet()); ''; converge
-                    an uncertain addition is repeated; recipes/Counter; if (error.isUncertain()); if (false); counts once
-                    waiting requests outlive the session; session/SessionMachine; requests.failWaiting(ALL, endCode, reason); ''; no future
+                    pings extend the lease; before its znode
+                    isHeld ignores the clock; before its znode
+                    readers ignore writers; one holder|fencing
+                    a lost create is forgotten; every lock|no ticket
+                    a cache misses deletes between connections; converge
+                    an uncertain addition is repeated; counts once
+                    waiting requests outlive the session; no future
                     """)
-    void isFound(String bug, String file, String right, String wrong, String rule)
-            throws Exception {
-        assertThat(search(bug, file, right, wrong, 0)).containsPattern(rule);
+    void isFound(String bug, String rule) throws Exception {
+        assertThat(search(bug, 0)).containsPattern(rule);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -43,30 +42,25 @@ final class PlantedRecipeBugsTest {
             delimiter = ';',
             textBlock =
                     """
-                    an expiry ends a recovering client; ClientSession; !autoRecover || endReason != null; true; client outlives
-                    a candidate ends with its session; recipes/Contender; == Ticket.Kind.LEADER && phase; == null && phase; candidate outlives
-                    a candidate keeps the ticket of its old session; recipes/Contender; if (outlivesSession()); if (false); before its znode
-                    a cache ends with its session; recipes/TreeLoader; return true; return false; caches converge
-                    a member ends with its session; recipes/Presence; return !leaving; return false; groups converge
-                    a write is repeated like a read; Call; op().isRepeatable(); (op().isRepeatable() || op() == OpCode.SET_DATA); takes effect once
-                    a stage that has timed out still gets the grant; recipes/AsyncRequest; !demand.isWanted() && !failed; !demand.isWanted() && false; every lock|no ticket
-                    a semaphore admits one more; recipes/Contender; >= claim.permits(); '>= claim.permits() * 3 / 2'; than permits
-                    a leader watch sets no watch; recipes/LeaderWatch; children(path, watcher); children(path); leader watches
-                    a member returns with its first data; recipes/Presence; data = written; ''; groups converge
-                    createOrSet creates no parents; CompoundWrites; create(znode, RETRIES_MAX); create(znode, 0); takes effect once
-                    deleteAll leaves grandchildren; CompoundWrites; finishDelete(child, attempt, RETRIES_MAX); attempt; takes effect once
+                    an expiry ends a recovering client; client outlives
+                    a candidate ends with its session; candidate outlives
+                    a candidate keeps the ticket of its old session; before its znode
+                    a cache ends with its session; caches converge
+                    a member ends with its session; groups converge
+                    a write is repeated like a read; takes effect once
+                    a stage that has timed out still gets the grant; every lock|no ticket
+                    a semaphore admits one more; than permits
+                    a leader watch sets no watch; leader watches
+                    a member returns with its first data; groups converge
+                    createOrSet creates no parents; takes effect once
+                    deleteAll leaves grandchildren; takes effect once
                     """)
-    void isFoundWithOneServer(String bug, String file, String right, String wrong, String rule)
-            throws Exception {
-        assertThat(search(bug, file, right, wrong, 1)).containsPattern(rule);
+    void isFoundWithOneServer(String bug, String rule) throws Exception {
+        assertThat(search(bug, 1)).containsPattern(rule);
     }
 
-    private String search(String bug, String file, String right, String wrong, int servers)
-            throws Exception {
-        String report =
-                new ChangedSource(SOURCES.resolve(file + ".java"))
-                        .replace(right, wrong)
-                        .run(Search.class, directory, servers);
+    private String search(String bug, int servers) throws Exception {
+        String report = PlantedBug.named(bug).run(Search.class, directory, servers);
         System.out.println(bug + ": " + report);
         return report;
     }

@@ -7,20 +7,16 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.PlantedBug;
 import zabra.simulator.machine.Tampering;
 
 /** Plants a bug in the source of the log writer that real servers run. */
 @Tag("slow")
 final class PlantedWriterBugsTest {
-    private static final Path WRITER =
-            Path.of("../zabra-peer/src/main/java/zabra/peer/durable/LogWriter.java");
 
     @Test
     void reportingDurableBeforeTheSyncIsFound(@TempDir Path directory) throws Exception {
-        ChangedSource swapped =
-                new ChangedSource(WRITER)
-                        .replace("reportDurable();", "")
-                        .replace("log.sync();", "reportDurable(); log.sync();");
+        PlantedBug swapped = PlantedBug.named("the writer reports durable before the sync");
         assertThat(swapped.run(Search.class, directory)).isEqualTo("found");
     }
 

@@ -2,7 +2,6 @@ package zabra.simulator.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +11,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.simulator.ChangedSource;
+import zabra.fixtures.PlantedBug;
 
 /**
  * Brings back defects that a release had and that 20,000 seeds missed, and plants three bugs that
@@ -20,9 +19,6 @@ import zabra.simulator.ChangedSource;
  */
 @Tag("soak")
 final class TakenBackFixesTest {
-    private static final Path PEER = Path.of("../zabra-peer/src/main/java/zabra/peer");
-    private static final Path APPLIER = PEER.resolve("replica/Applier.java");
-    private static final Path ZAB = Path.of("../zabra-consensus/src/main/java/zabra/consensus/zab");
     private static final List<String> TWO_DISKS = List.of("slow-disks", "slow-disks-reversed");
 
     @TempDir Path directory;
@@ -30,16 +26,13 @@ final class TakenBackFixesTest {
     @Test
     void anOldWriteOverwritesANewerOne() throws Exception {
         find(
-                new ChangedSource(APPLIER).replace("connection.setReplaced();", ""),
+                PlantedBug.named("an old write overwrites a newer one"),
                 "nothing of an old connection follows a newer one");
     }
 
     @Test
     void theNextLeaderUsesTheFirstTimeoutOfASession() throws Exception {
-        find(
-                new ChangedSource(Path.of("../zabra-tree/src/main/java/zabra/tree/DataTree.java"))
-                        .replace("-> sessions.put(", "-> sessions.putIfAbsent("),
-                "session");
+        find(PlantedBug.named("the next leader uses the first timeout of a session"), "session");
     }
 
     /** The script "crowd" needs no fault for it, so it is left out. */
@@ -47,7 +40,10 @@ final class TakenBackFixesTest {
     void aWriteGetsTheResultOfAnother() throws Exception {
         List<String> scripts = new ArrayList<>(SearchOptions.allScripts());
         scripts.remove("crowd");
-        find(matchingOnlyByXid(), "an acknowledged write is history|reply", scripts);
+        find(
+                PlantedBug.named("a write gets the result of another"),
+                "an acknowledged write is history|reply",
+                scripts);
     }
 
     /**
@@ -57,59 +53,27 @@ final class TakenBackFixesTest {
     @Test
     void aDroppedSyncLeavesItsAnswerToTheNextOne() throws Exception {
         find(
-                matchingOnlyByXid()
-                        .in(APPLIER)
-                        .replace(
-                                "abort(head);",
-                                """
-                                while (!pending.peekFirst().became(txn)) {
-                                    ClientRequest lost = pending.pollFirst();
-                                    lost.reach(0);
-                                    lost.connection().abort();
-                                    responder.abort(lost);
-                                }
-                                """)
-                        .in(PEER.resolve("replica/LeaderLink.java"))
-                        .replace(
-                                "syncs.add(request::reach);",
-                                """
-                                syncs.add(zxid -> {
-                                    if (request.isReached()) {
-                                        synced(zxid);
-                                    } else {
-                                        request.reach(zxid);
-                                    }
-                                });
-                                """),
+                PlantedBug.named("a dropped sync leaves its answer to the next one"),
                 "linearizable",
                 List.of("crowd"));
     }
 
     @Test
     void aHangingSnapshotDiskStopsAllWrites() throws Exception {
-        find(
-                new ChangedSource(PEER.resolve("replica/ReplicaMemory.java"))
-                        .replace("ports.snapshots().giveUp(idleMillis)", "false"),
-                "writes go on");
+        find(PlantedBug.named("a hanging snapshot disk stops all writes"), "writes go on");
     }
 
     @Test
     void aFlippedBitAmongZerosDropsAnAcknowledgedWrite() throws Exception {
         find(
-                new ChangedSource(
-                                Path.of(
-                                        "../zabra-storage/src/main/java/zabra/storage/LogTail.java"))
-                        .replace("&& !hasFlippedBit(to)", "")
-                        .in(PEER.resolve("durable/LogWriter.java"))
-                        .replace("log.markSynced();", ""),
+                PlantedBug.named("a flipped bit among zeros drops an acknowledged write"),
                 "what was synced comes back");
     }
 
     @Test
     void theAcknowledgementOfALostDiskStillCounts() throws Exception {
         find(
-                new ChangedSource(ZAB.resolve("Broadcast.java"))
-                        .replace("acks.forget(learner.sid());", ""),
+                PlantedBug.named("the acknowledgement of a lost disk still counts"),
                 "history stays",
                 TWO_DISKS);
     }
@@ -118,10 +82,7 @@ final class TakenBackFixesTest {
     @Test
     void aReturningFollowerDropsAWriteThatItHasAcknowledged() throws Exception {
         find(
-                new ChangedSource(ZAB.resolve("Synchronizer.java"))
-                        .replace("<= history.lastLogged()", "<= history.durable()")
-                        .in(ZAB.resolve("JoiningLeader.java"))
-                        .replace("return own ?", "return false ?"),
+                PlantedBug.named("a returning follower drops a write that it has acknowledged"),
                 "history stays",
                 TWO_DISKS);
     }
@@ -129,25 +90,16 @@ final class TakenBackFixesTest {
     @Test
     void theOpenWriteOfAReturningFollowerCountsAsCommitted() throws Exception {
         find(
-                new ChangedSource(ZAB.resolve("Synchronizer.java"))
-                        .replace(
-                                "waitsForCommit = true;\n            return;",
-                                "committed = learner.lastZxid();"),
+                PlantedBug.named("the open write of a returning follower counts as committed"),
                 "history stays",
                 TWO_DISKS);
     }
 
-    private static ChangedSource matchingOnlyByXid() throws IOException {
-        return new ChangedSource(PEER.resolve("exchange/ClientRequest.java"))
-                .replace("&& txn.zxid() > connection.ownerSince()", "")
-                .replace("&& canBecome(txn)", "");
-    }
-
-    private void find(ChangedSource defect, String rule) throws Exception {
+    private void find(PlantedBug defect, String rule) throws Exception {
         find(defect, rule, SearchOptions.allScripts());
     }
 
-    private void find(ChangedSource defect, String rule, List<String> scripts) throws Exception {
+    private void find(PlantedBug defect, String rule, List<String> scripts) throws Exception {
         Instant start = Instant.now();
         String report = defect.run(FirstFinding.class, directory, rule, scripts);
         System.out.println(Duration.between(start, Instant.now()).toSeconds() + " s, " + report);
