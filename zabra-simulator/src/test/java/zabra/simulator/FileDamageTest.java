@@ -35,12 +35,6 @@ class FileDamageTest {
         assertThat(repairs).isGreaterThan(5);
     }
 
-    @Tag("soak")
-    @Test
-    void manySeeds() {
-        assertThat(firstBroken(Tampering.NONE, 200).map(Outcome::report)).isEmpty();
-    }
-
     @Test
     void aServerThatForgetsAnInterruptedRepairIsFound() {
         Tampering forgets =

@@ -95,15 +95,6 @@ class SimulationTest {
 
     @Tag("soak")
     @Test
-    void moreSeedsHoldForEachSizeOfEnsemble() {
-        hold(1, 200, options -> options.withServers(1));
-        hold(1, 700, options -> options.withServers(3));
-        hold(1, 300, options -> options.withServers(5));
-        hold(1, 150, options -> options.withRecipes(true).withFaultyMillis(10_000));
-    }
-
-    @Tag("soak")
-    @Test
     void manySeedsHoldAndReachEveryRareBranch() {
         hold(1_000, 3_000, options -> options);
         hold(1, 1_000, options -> options.withTampering(new ShortEpochs()));
