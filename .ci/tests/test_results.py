@@ -100,6 +100,11 @@ class ResultsTest(unittest.TestCase):
         tests = ["'ATest#holds'", "'CTest$Inner#works'", "BTest"]
         self.assertEqual(run(report("".join(cases))).repeats, [f".ci/java-tests fast {test}" for test in tests])
 
+    def test_a_failure_in_the_short_form_is_repeated_in_that_form(self) -> None:
+        files = report(case("ATest", "<failure/>"), "zabra-tree/target/surefire-reports/soak")
+        repeats = run(files, arguments=("soak", "--short")).repeats
+        self.assertEqual(repeats, [".ci/java-tests soak --short 'ATest#works'"])
+
     def test_the_slowest_class_comes_first(self) -> None:
         seconds = {"a": "9.5", "b": "1,200.25", "c": "80"}
         files = {f"{REPORTS}/TEST-{n}.xml": f'<testsuite name="{n}" time="{t}"/>' for n, t in seconds.items()}

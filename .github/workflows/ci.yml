@@ -7,7 +7,7 @@ on:
   workflow_call:
     inputs:
       only:
-        description: parts for the jobs of .ci/run, or platforms for the others
+        description: release for the jobs of .ci/run and the short form of the long runs, or platforms for the others
         type: string
         required: true
   schedule:
@@ -78,7 +78,7 @@ jobs:
       - run: test "${{ needs.part.result }}" = success
 
   long:
-    if: github.event_name == 'schedule' || inputs.soak || inputs.coverage
+    if: github.event_name == 'schedule' || inputs.soak || inputs.coverage || inputs.only == 'release'
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
@@ -96,13 +96,11 @@ jobs:
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           micromamba-version: 2.9.0-0
-      - run: .ci/install
-      - if: github.event_name == 'schedule' || inputs.soak
-        run: |
-          sudo apt-get install -y --no-install-recommends clickhouse-server iptables nftables
-          npm install --prefix target/tools/chdb chdb@3.4.0
-          export NODE_PATH="$PWD/target/tools/chdb/node_modules" PATH="$PATH:$PWD/target/tools/bin"
-          sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/java-tests soak
+      - run: .ci/install --soak
+      - if: github.event_name == 'schedule' || inputs.soak || inputs.only == 'release'
+        env:
+          FORM: ${{ inputs.only == 'release' && '--short' || '' }}
+        run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/java-tests soak ${FORM:+"$FORM"}
       - if: always()
         run: sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
       - if: inputs.coverage
@@ -118,7 +116,7 @@ jobs:
 
   # This processor has its own native libraries, and reorders more reads and writes than x86_64.
   arm64:
-    if: inputs.only != 'parts'
+    if: inputs.only != 'release'
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 60
     steps:
@@ -157,7 +155,7 @@ jobs:
 
   # The README's two commands, as an ordinary user. Raise the newest JDK with each release of Java.
   first-start:
-    if: inputs.only != 'parts'
+    if: inputs.only != 'release'
     name: ${{ matrix.name }}
     strategy:
       fail-fast: false
@@ -182,7 +180,7 @@ jobs:
 
   # Only the test kit and the client are meant for Windows.
   windows:
-    if: inputs.only != 'parts'
+    if: inputs.only != 'release'
     runs-on: windows-2025
     timeout-minutes: 30
     steps:

@@ -25,7 +25,7 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
     with:
-      only: parts
+      only: release
 
   # A release does not wait for the tests on macOS, Windows, arm64 and the newest JDK, because these jobs have never passed.
   # It does wait for the build on arm64, which makes that processor's packages and images.

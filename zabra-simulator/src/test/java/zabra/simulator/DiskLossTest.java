@@ -37,7 +37,8 @@ class DiskLossTest {
     @Tag("soak")
     @Test
     void aSurvivingDiskKeepsWhatItHadCommittedInManySeeds() {
-        assertThat(firstBroken(Tampering.NONE, 300).map(Outcome::report)).isEmpty();
+        int seeds = Integer.getInteger("simulation.seeds", 300);
+        assertThat(firstBroken(Tampering.NONE, seeds).map(Outcome::report)).isEmpty();
     }
 
     @Tag("slow")

@@ -30,7 +30,7 @@ final class OperatorTest {
     @Test
     @Tag("soak")
     void manySeedsPass() {
-        hold(SEEDS);
+        hold(Integer.getInteger("simulation.seeds", SEEDS));
     }
 
     /** No seed may break a rule, and no rule may be excused more often than checked. */

@@ -82,7 +82,7 @@ class SimulationTest {
     @Tag("soak")
     @Test
     void theCanaryAccusesNoCorrectServersInManySeeds() {
-        hold(1, 500, options -> options.withCanary(true));
+        hold(1, Integer.getInteger("simulation.seeds", 500), options -> options.withCanary(true));
     }
 
     @Tag("slow")
@@ -107,8 +107,9 @@ class SimulationTest {
     @Tag("soak")
     @Test
     void manySeedsHoldWithRecipesAndWithDamagedFiles() {
-        hold(1_000, 300, options -> options.withRecipes(true));
-        hold(1_000, 300, options -> options.withDamagedFiles(true));
+        int seeds = Integer.getInteger("simulation.seeds", 300);
+        hold(1_000, seeds, options -> options.withRecipes(true));
+        hold(1_000, seeds, options -> options.withDamagedFiles(true));
         assertThat(counts.mostlyExcused()).as(counts.table()).isEmpty();
     }
 

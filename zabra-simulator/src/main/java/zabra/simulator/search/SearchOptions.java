@@ -38,9 +38,4 @@ public record SearchOptions(
     public static List<String> allScripts() {
         return Script.ALL.stream().map(Script::name).toList();
     }
-
-    /** The whole search. */
-    public static SearchOptions whole(int threads) {
-        return new SearchOptions(allScripts(), 2, 1, SAMPLE_DEFAULT, 1, threads);
-    }
 }

@@ -37,7 +37,9 @@ final class SearchTest {
     @Tag("soak")
     @Test
     void allSchedulesHold() {
-        assertThat(hold(SearchOptions.whole(THREADS)).branches())
+        int slice = Integer.getInteger("search.slice", 1);
+        int sample = SearchOptions.SAMPLE_DEFAULT / slice;
+        assertThat(hold(new SearchOptions(SearchOptions.allScripts(), 2, slice, sample, 1, THREADS)).branches())
                 .containsKeys(RareBranch.TRUNCATION, RareBranch.SESSION_MOVED);
     }
 }

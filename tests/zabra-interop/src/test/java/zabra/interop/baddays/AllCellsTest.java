@@ -20,7 +20,7 @@ final class AllCellsTest {
     @Test
     void zooKeeperDoesNotDoBetterTwice() throws Exception {
         assumeTrue(NamespaceNetwork.isPossible(), "needs root");
-        Pattern chosen = Pattern.compile(option("cells", ""));
+        Pattern chosen = Pattern.compile(System.getProperty("baddays.cells", ""));
         List<Case> cells =
                 Case.all().stream().filter(cell -> chosen.matcher(cell.title()).find()).toList();
         assertThat(cells).as("the cells that match " + chosen).isNotEmpty();
@@ -31,17 +31,17 @@ final class AllCellsTest {
                         "run-");
         Results results =
                 new Results(
-                        Path.of(option("results", directory.resolve("results.json").toString())));
+                        Path.of(System.getProperty("baddays.results", directory.resolve("results.json").toString())));
 
         new Runner(
                         results,
-                        option("build", "unnamed"),
-                        Boolean.parseBoolean(option("again", "false")))
-                .run(cells, Integer.parseInt(option("lanes", "1")), directory);
+                        System.getProperty("baddays.build", "unnamed"),
+                        Boolean.parseBoolean(System.getProperty("baddays.again", "false")))
+                .run(cells, Integer.parseInt(System.getProperty("baddays.lanes", "1")), directory);
 
         System.out.println(Table.of(results));
         System.out.println(Table.ofRecurring(results));
-        if (Boolean.parseBoolean(option("page", "false"))) {
+        if (Boolean.parseBoolean(System.getProperty("baddays.page", "false"))) {
             Table.write(Supplies.PROJECT.resolve("docs/internals/bad-days.md"), results);
         }
         assertThat(
@@ -50,9 +50,5 @@ final class AllCellsTest {
                                 .filter(row -> !row.passes(Explanation.ALL))
                                 .map(Table::lines))
                 .isEmpty();
-    }
-
-    private static String option(String name, String otherwise) {
-        return System.getProperty("baddays." + name, otherwise);
     }
 }

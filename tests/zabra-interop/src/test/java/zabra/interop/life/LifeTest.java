@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
@@ -60,9 +61,13 @@ final class LifeTest {
         live(Protection.KERBEROS);
     }
 
+    static String[] otherProtections() {
+        return System.getProperty("life.protections", "PLAIN,TLS,PASSWORDS").split(",", -1);
+    }
+
     @Tag("soak")
     @ParameterizedTest
-    @EnumSource(names = {"PLAIN", "TLS", "PASSWORDS"})
+    @MethodSource("otherProtections")
     void withOtherProtections(Protection chosen) throws Exception {
         live(chosen);
     }
