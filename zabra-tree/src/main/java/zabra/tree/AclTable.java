@@ -71,15 +71,6 @@ final class AclTable {
         }
     }
 
-    /** Frees what was interned and never retained. */
-    void dropUnused() {
-        for (int key = 1; key <= lists.size(); key++) {
-            if (lists.get(key - 1) != null && uses[key - 1] == 0) {
-                drop(key);
-            }
-        }
-    }
-
     private void drop(int key) {
         longLists -= list(key).size() > LONG_ENTRIES ? 1 : 0;
         heapBytes -= ENTRY_BYTES + HeapBytes.ofAcl(list(key));

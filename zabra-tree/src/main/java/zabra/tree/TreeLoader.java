@@ -34,6 +34,10 @@ final class TreeLoader implements StateVisitor {
     private final Target target;
     private final Map<Long, Integer> sessions = new TreeMap<>();
     private final Map<Long, Integer> aclKeys = new HashMap<>();
+
+    /** Retained until the end, or a znode that comes twice could free a key that others need. */
+    private final List<Integer> heldAclKeys = new ArrayList<>();
+
     private final List<String> quotaZnodes = new ArrayList<>();
     private boolean ended;
 
@@ -53,7 +57,9 @@ final class TreeLoader implements StateVisitor {
 
     @Override
     public void acl(long key, List<Acl> acl) {
-        aclKeys.put(key, state.store.acls.intern(acl));
+        int own = state.store.acls.retain(state.store.acls.intern(acl));
+        heldAclKeys.add(own);
+        aclKeys.put(key, own);
     }
 
     @Override
@@ -82,7 +88,7 @@ final class TreeLoader implements StateVisitor {
         }
         ended = true;
         state.addFixedZnodes();
-        state.store.acls.dropUnused();
+        heldAclKeys.forEach(state.store.acls::release);
         for (String path : quotaZnodes) {
             state.quotaUsage().loaded(path);
         }

@@ -50,8 +50,6 @@ class AclTableTest {
         for (int i = 1; i <= 1000; i++) {
             assertThat(table.list(i)).isEqualTo(of("u" + i));
         }
-        table.intern(of("unused"));
-        table.dropUnused();
         assertThat(table.count()).isEqualTo(1000);
     }
 

@@ -102,6 +102,20 @@ class TreeLoaderTest {
     }
 
     @Test
+    void anAclOutlivesTheReplacedZnodeThatHadItFirst() {
+        StateVisitor load = tree.load(9);
+        load.begin(0, 1);
+        load.acl(4, PRIVATE);
+        load.znode(record("", "", -1));
+        load.znode(record("/a", "", 4));
+        load.znode(record("/a", "", -1));
+        load.znode(record("/b", "", 4));
+        load.end();
+        assertThat(tree.find("/b", view)).isTrue();
+        assertThat(view.acl()).isEqualTo(PRIVATE);
+    }
+
+    @Test
     void givesAclsKeysOfItsOwnAndKeepsTheCallersRecord() {
         StateVisitor load = tree.load(9);
         load.begin(0, 3);
