@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.slf4j.LoggerFactory;
 import zabra.client.ZabraClient;
 import zabra.interop.server.Await;
 import zabra.protocol.Zxid;
+import zabra.server.data.ServerStorage;
 import zabra.server.run.Loggers;
 import zabra.server.telemetry.events.RestoreLog;
 
@@ -23,7 +25,10 @@ abstract class ServersToRestore extends ThreeServers {
     static final String ALONE = "the leader was left out or restored differently";
 
     final List<String> log = new CopyOnWriteArrayList<>();
-    private final Logger logger = (Logger) Loggers.of(RestoreLog.class);
+    private final List<Logger> loggers =
+            List.of(
+                    (Logger) Loggers.of(RestoreLog.class),
+                    (Logger) LoggerFactory.getLogger(ServerStorage.class));
     private final AppenderBase<ILoggingEvent> appender =
             new AppenderBase<>() {
                 @Override
@@ -38,8 +43,10 @@ abstract class ServersToRestore extends ThreeServers {
     @BeforeEach
     void write() throws Exception {
         appender.start();
-        logger.addAppender(appender);
-        logger.setLevel(Level.WARN);
+        for (Logger logger : loggers) {
+            logger.addAppender(appender);
+            logger.setLevel(Level.WARN);
+        }
         startAndAwaitAll();
         try (ZabraClient client = client(1)) {
             first = Zxid.toString(client.create("/a", null).await().stat().czxid());
@@ -52,8 +59,10 @@ abstract class ServersToRestore extends ThreeServers {
 
     @AfterEach
     void stopListening() {
-        logger.detachAppender(appender);
-        logger.setLevel(null);
+        for (Logger logger : loggers) {
+            logger.detachAppender(appender);
+            logger.setLevel(null);
+        }
     }
 
     /** Returns what the last server has printed. */
