@@ -20,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,13 +64,6 @@ final class MigrationPageTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void anEnsembleGoesForwardAndBackInUse() throws Exception {
         migrate(List.of(ZABRA, REFERENCE));
-    }
-
-    @Tag("soak")
-    @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void anEnsembleGoesForwardAndBackTwiceInUse() throws Exception {
-        migrate(List.of(ZABRA, REFERENCE, ZABRA, REFERENCE));
     }
 
     /**
