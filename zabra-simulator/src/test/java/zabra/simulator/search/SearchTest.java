@@ -39,7 +39,10 @@ final class SearchTest {
     void allSchedulesHold() {
         int slice = Integer.getInteger("search.slice", 1);
         int sample = SearchOptions.SAMPLE_DEFAULT / slice;
-        assertThat(hold(new SearchOptions(SearchOptions.allScripts(), 2, slice, sample, 1, THREADS)).branches())
+        assertThat(
+                        hold(new SearchOptions(
+                                        SearchOptions.allScripts(), 2, slice, sample, 1, THREADS))
+                                .branches())
                 .containsKeys(RareBranch.TRUNCATION, RareBranch.SESSION_MOVED);
     }
 }

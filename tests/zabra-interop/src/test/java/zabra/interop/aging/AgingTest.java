@@ -154,7 +154,9 @@ final class AgingTest {
             operator.round(round);
             LockSupport.parkNanos(ROUND.multipliedBy(round).minus(elapsed()).toNanos());
             // Servers 2 and 3 lead in turn, and the one that led last has more in its heap.
-            if (round % 2 == 0 && elapsed().compareTo(LENGTH.multipliedBy(samples + 1).dividedBy(SAMPLES)) >= 0) {
+            if (round % 2 == 0
+                    && elapsed().compareTo(LENGTH.multipliedBy(samples + 1).dividedBy(SAMPLES))
+                            >= 0) {
                 samples++;
                 Operator.await("all processes are sampled", () -> visitors.whileAway(this::sample));
                 curves.write(OUTPUT);

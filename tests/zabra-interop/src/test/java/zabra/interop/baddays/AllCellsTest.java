@@ -31,7 +31,10 @@ final class AllCellsTest {
                         "run-");
         Results results =
                 new Results(
-                        Path.of(System.getProperty("baddays.results", directory.resolve("results.json").toString())));
+                        Path.of(
+                                System.getProperty(
+                                        "baddays.results",
+                                        directory.resolve("results.json").toString())));
 
         new Runner(
                         results,
