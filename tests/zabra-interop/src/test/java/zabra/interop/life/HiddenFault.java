@@ -240,10 +240,10 @@ record HiddenFault(String name, String finding, String words, String plant, Stri
 
     /** Only such a fault raises the metric. */
     boolean predictsAFailure() {
-        return blocksAStop() || isInStore();
+        return List.of(LINK, FAILS, DISK, STORE).contains(finding);
     }
 
     boolean blocksAStop() {
-        return List.of(LINK, FAILS, DISK).contains(finding);
+        return List.of(LINK, FAILS, DISK, DIFFERS).contains(finding);
     }
 }
