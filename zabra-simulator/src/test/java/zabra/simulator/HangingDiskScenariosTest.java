@@ -8,6 +8,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
@@ -64,6 +65,25 @@ final class HangingDiskScenariosTest {
             ensemble.complete(client.set("/a"));
         }
         leader.hangDisk(FOR_EVER_MICROS);
+        client.set("/a");
+        ensemble.start(returning);
+        assertOthersTakeOver();
+    }
+
+    /** The leader cannot store the next epoch, so it cannot end the failed move by itself. */
+    @Test
+    void theLeaderGivesWayIfAFollowerReturnsWithTheEpochOfAFailedMove() {
+        ensemble.rewrite(message -> {
+            if (message instanceof QuorumMessage.Prepare) {
+                leader.hangDisk(FOR_EVER_MICROS);
+            }
+            return message;
+        });
+        leader.moveLeader(returning.sid());
+        ensemble.await(
+                "the successor has stored its epoch",
+                () -> !ensemble.sent(QuorumMessage.Prepared.class).isEmpty());
+        returning.kill();
         client.set("/a");
         ensemble.start(returning);
         assertOthersTakeOver();

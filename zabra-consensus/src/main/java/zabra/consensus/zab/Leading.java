@@ -54,6 +54,9 @@ final class Leading implements Phase, Leader {
     /** Whether the current epoch is on disk. */
     private boolean started;
 
+    /** Whether the disk hung at the last ping, and no commit could do without it. */
+    private boolean waitsForHangingDisk;
+
     /**
      * @param predecessor the server that handed over to this one; -1 for none
      * @param cause of that handover
@@ -127,6 +130,11 @@ final class Leading implements Phase, Leader {
     @Override
     public Census census() {
         return learners.census(stage == LeadingStage.ESTABLISHED);
+    }
+
+    /** Whether the disks of a quorum work, among this server and its followers. */
+    boolean canCommit() {
+        return learners.canCommit() && !waitsForHangingDisk;
     }
 
     // ---- links
@@ -494,7 +502,8 @@ final class Leading implements Phase, Leader {
                 if (stage == LeadingStage.ESTABLISHED) {
                     needed.remindAbsent();
                 }
-                if (stepDown.checkDisk(diskLag)) {
+                waitsForHangingDisk = stepDown.checkDisk(diskLag);
+                if (waitsForHangingDisk) {
                     member.voting().election().query();
                 }
                 stepDown.checkPreference();

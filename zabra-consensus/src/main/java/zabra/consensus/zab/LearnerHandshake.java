@@ -74,7 +74,7 @@ final class LearnerHandshake {
                 leading.stage() == LeadingStage.ESTABLISHED
                         ? leading.stageMillis()
                                         < member.ticks(member.options().timing().initLimit())
-                                && (!member.failover().isOn() || learners.canCommit())
+                                && (!member.failover().isOn() || leading.canCommit())
                         : learners.hasQuorum(LearnerState.Stage.INTRODUCED, learner);
         if (bearable) {
             throw new Breach(
