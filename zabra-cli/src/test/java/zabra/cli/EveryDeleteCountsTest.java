@@ -47,8 +47,8 @@ final class EveryDeleteCountsTest {
 
     @Test
     @Tag("soak")
-    void twoHundredAccidents() throws Exception {
-        System.out.println("Outcomes: " + outcomes(200));
+    void manyAccidents() throws Exception {
+        System.out.println("Outcomes: " + outcomes(Integer.getInteger("accidents.seeds", 200)));
     }
 
     private Map<Outcome, Integer> outcomes(int seeds) throws Exception {

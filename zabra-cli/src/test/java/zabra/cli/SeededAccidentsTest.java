@@ -69,14 +69,14 @@ final class SeededAccidentsTest {
     private int added;
     private boolean tookLasting;
 
-    static IntStream fifty() {
-        return IntStream.range(0, 50);
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("accidents.seeds", 50));
     }
 
     @ParameterizedTest
     @Tag("soak")
-    @MethodSource("fifty")
-    void fiftyAccidentsAreUndone(int seed) throws Exception {
+    @MethodSource("seeds")
+    void manyAccidentsAreUndone(int seed) throws Exception {
         anAccidentIsUndone(seed);
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.Created;
@@ -39,8 +39,12 @@ final class LostDisksTest extends ThreeServers {
     private final Map<Integer, Process> servers = new HashMap<>();
     private int next;
 
+    static String[] kinds() {
+        return System.getProperty("disks.kinds", "ZABRA,REFERENCE").split(",", -1);
+    }
+
     @ParameterizedTest
-    @EnumSource(ServerKind.class)
+    @MethodSource("kinds")
     void theRestoreLacksAtMostTheLastTenSeconds(ServerKind kind) throws Exception {
         try (SeaweedFs weed = new SeaweedFs(home)) {
             weed.start();
