@@ -7,6 +7,12 @@ import zabra.simulator.world.VirtualTime;
 
 /** How long one of a machine's two disks takes for its work. */
 final class Drive {
+    /**
+     * A slow sync outlasts the fault that made it slow, and {@link WritesGoOn} then takes the disk
+     * for healthy. So a sync must end within the five seconds of that rule.
+     */
+    private static final long SLOW_SYNC_MICROS_MAX = 4_000_000;
+
     private final VirtualTime time;
     private final Dice dice;
     private final long syncMicrosMax;
@@ -28,8 +34,8 @@ final class Drive {
     void sync(SimulatedThread thread, Runnable step) {
         syncs++;
         long factor = isSlow() ? 200 : dice.oneIn(200) && !calm ? 100 : 1;
-        thread.after(
-                leastMicros + dice.between(20L, syncMicrosMax * factor), () -> await(thread, step));
+        long most = Math.min(syncMicrosMax * factor, SLOW_SYNC_MICROS_MAX);
+        thread.after(leastMicros + dice.between(20L, most), () -> await(thread, step));
     }
 
     /** The thread does the step as soon as the disk does not hang. */
