@@ -96,8 +96,9 @@ class SimulationTest {
     @Tag("soak")
     @Test
     void manySeedsHoldAndReachEveryRareBranch() {
-        hold(1_000, 3_000, options -> options);
-        hold(1, 1_000, options -> options.withTampering(new ShortEpochs()));
+        int seeds = Integer.getInteger("branches.seeds", 3_000);
+        hold(1_000, seeds, options -> options);
+        hold(1, seeds / 3, options -> options.withTampering(new ShortEpochs()));
 
         hold(1, 100, options -> options.withLostDisks(true));
         assertThat(reached).containsOnlyKeys(RareBranch.values());
