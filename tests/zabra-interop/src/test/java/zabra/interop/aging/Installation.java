@@ -85,6 +85,10 @@ final class Installation {
     private ServerOptions options(int id, Path jaas) {
         List<String> flags = new ArrayList<>(Sampler.JVM_FLAGS);
         flags.add("-XX:TieredStopAtLevel=" + (length.compareTo(LONG_RUN) < 0 ? 1 : 4));
+        if (length.compareTo(LONG_RUN) < 0) {
+            // A server keeps each TLS session for ten minutes, so its cache would still be filling.
+            flags.add("-Djavax.net.ssl.sessionCacheSize=50");
+        }
         ServerOptions options =
                 ServerOptions.defaults()
                         .withHeapMib(Sampler.HEAP_MIB)
