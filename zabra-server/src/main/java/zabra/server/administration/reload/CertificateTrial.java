@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import zabra.admin.operations.Operations;
 import zabra.admin.reports.Reload;
@@ -89,15 +90,8 @@ public final class CertificateTrial implements Certificates.Trial {
     }
 
     private Optional<String> lostLinks(Set<Long> others, TlsContext now, TlsContext next) {
-        Map<Long, ProbeResult> problems = Survey.askEach(others, sid -> probe(sid, next));
-        problems.values().removeIf(ProbeResult::isAdmitted);
-        // A member that is down, or that refuses the present files too, is no reason to keep them.
-        Survey.askEach(Set.copyOf(problems.keySet()), sid -> probe(sid, now).isAdmitted())
-                .forEach((sid, reached) -> {
-                    if (!reached) {
-                        problems.remove(sid);
-                    }
-                });
+        Map<Long, ProbeResult> problems =
+                failOnlyWithNext(others, sid -> probe(sid, now), sid -> probe(sid, next));
         if (problems.isEmpty() || waitForTheSameAuthorities(problems.keySet())) {
             return Optional.empty();
         }
@@ -112,6 +106,23 @@ public final class CertificateTrial implements Certificates.Trial {
                         + ": "
                         + first.getValue().problem()
                         + ". See docs/security.md#replace-the-authority");
+    }
+
+    /** The members that admit the present files, and fail with the next ones. */
+    static Map<Long, ProbeResult> failOnlyWithNext(
+            Set<Long> others, LongFunction<ProbeResult> now, LongFunction<ProbeResult> next) {
+        Set<Long> suspects = new TreeSet<>(failures(others, next).keySet());
+        // A member that is down, or that refuses the present files too, is no reason to keep them.
+        suspects.removeAll(failures(suspects, now).keySet());
+        // Calls again, because a frozen or stopped member may have returned after the first call.
+        return failures(suspects, next);
+    }
+
+    private static Map<Long, ProbeResult> failures(
+            Set<Long> sids, LongFunction<ProbeResult> probe) {
+        Map<Long, ProbeResult> results = Survey.askEach(sids, probe::apply);
+        results.values().removeIf(ProbeResult::isAdmitted);
+        return results;
     }
 
     private ProbeResult probe(long sid, TlsContext files) {
