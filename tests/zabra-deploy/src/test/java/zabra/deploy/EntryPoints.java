@@ -52,9 +52,13 @@ final class EntryPoints {
                 }
             }
         }
-        Files.createDirectories(root.resolve("app/bin/launcher"));
-        for (String script :
-                List.of("zkServer.sh", "zkEnv.sh", "launcher/shell.sh", "launcher/user.sh")) {
+        Path launcher = Files.createDirectories(root.resolve("app/bin/launcher"));
+        try (Stream<Path> parts = Files.list(Deploy.path("../bin/launcher"))) {
+            for (Path part : parts.toList()) {
+                Files.copy(part, launcher.resolve(part.getFileName()));
+            }
+        }
+        for (String script : List.of("zkServer.sh", "zkEnv.sh")) {
             Files.copy(Deploy.path("../bin/" + script), root.resolve("app/bin/" + script));
         }
         program("zabra", TELL);

@@ -45,7 +45,12 @@ final class MigrationPageTest {
         Path scripts = Files.createDirectories(directory.resolve("zabra/bin"));
         Files.createDirectory(scripts.resolve("launcher"));
         for (String name :
-                List.of("zkServer.sh", "zkEnv.sh", "launcher/shell.sh", "launcher/user.sh")) {
+                List.of(
+                        "zkServer.sh",
+                        "zkEnv.sh",
+                        "launcher/shell.sh",
+                        "launcher/start.sh",
+                        "launcher/user.sh")) {
             Files.copy(
                     Path.of("../../bin", name),
                     scripts.resolve(name),
