@@ -137,7 +137,13 @@ final class LifeTest {
     /** Some forty JVMs start faster with the classes of a check, which include TLS and SASL. */
     private void makeAotCache() throws Exception {
         String flags = String.join(" ", SharedClasses.trainingFlags(aotCache()));
-        type(1, "JVMFLAGS=\"$JVMFLAGS " + flags + "\" zabra check --wait=90 zoo.cfg");
+        // Reads the environment files first. The check would otherwise put their directory on its
+        // class path, and the JVM makes no cache from a class path with a directory.
+        type(
+                1,
+                ". zkEnv.sh; zabra_merge_flags; JVMFLAGS=\"$JVMFLAGS "
+                        + flags
+                        + "\" zabra check --wait=90 zoo.cfg");
         assertThat(aotCache()).exists();
     }
 
