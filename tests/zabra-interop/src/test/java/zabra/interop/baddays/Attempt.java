@@ -11,7 +11,7 @@ record Attempt(Outcome zookeeper, Outcome zabra) {
 
     /**
      * Where Zabra did worse: {@code recovery}, {@code refused sessions}, or words such as {@code
-     * harmed reads} and {@code other latches}. A {@link Course} adds its own.
+     * affected reads} and {@code other latches}. A {@link Course} adds its own.
      */
     List<String> losses() {
         List<String> losses = new ArrayList<>();
@@ -24,7 +24,7 @@ record Attempt(Outcome zookeeper, Outcome zabra) {
         for (boolean harmed : List.of(true, false)) {
             for (Measure measure : Measure.values()) {
                 if (measure.isWorse(measure.of(zabra, harmed), measure.of(zookeeper, harmed))) {
-                    losses.add((harmed ? "harmed " : "other ") + Cell.word(measure));
+                    losses.add((harmed ? "affected " : "other ") + Cell.word(measure));
                 }
             }
         }

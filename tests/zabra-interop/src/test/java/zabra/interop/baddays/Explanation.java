@@ -15,13 +15,13 @@ record Explanation(String cells, String losses, String reason) {
             List.of(
                     new Explanation(
                             "cut/.*short",
-                            "harmed reads",
+                            "affected reads",
                             "Without a quorum, Zabra [stops answering](../failover.md#locks) before"
                                     + " a session can expire. ZooKeeper answers with old data until"
                                     + " `syncLimit`."),
                     new Explanation(
                             "migration/observer/.*short",
-                            "(harmed|other) (reads|sessions)",
+                            "(affected|other) (reads|sessions)",
                             "A reader knows only its own server, so it waits for each restart. Here"
                                 + " Zabra has no [AOT cache](../machine.md#the-aot-cache), and on"
                                 + " busy cores it then starts more slowly than ZooKeeper. That can"

@@ -37,7 +37,7 @@ final class RowTest {
     @Test
     void onlyADifferenceBeyondTheToleranceIsALoss() {
         assertThat(EQUAL.losses()).isEmpty();
-        assertThat(SLOWER.losses()).containsExactly("harmed reads");
+        assertThat(SLOWER.losses()).containsExactly("affected reads");
         assertThat(new Attempt(outcome(0, 0), outcome(0, 1)).losses())
                 .containsExactly("other sessions");
         assertThat(new Attempt(outcome(0, 10), outcome(0, 11)).losses()).isEmpty();
@@ -78,7 +78,7 @@ final class RowTest {
     void theTableShowsALostRunBesideItsRepeat() {
         assertThat(Table.lines(row(SLOWER, EQUAL)))
                 .satisfiesExactly(
-                        first -> assertThat(first).endsWith("| run 1: **worse**: harmed reads |"),
+                        first -> assertThat(first).endsWith("| run 1: **worse**: affected reads |"),
                         second -> assertThat(second).endsWith("| run 2: no worse |"));
     }
 
@@ -92,9 +92,9 @@ final class RowTest {
 
     @Test
     void anExplanationCoversOnlyItsCellsAndLosses() {
-        assertThat(row(SLOWER).passes(List.of(new Explanation("bandwidth/", "harmed reads", ""))))
+        assertThat(row(SLOWER).passes(List.of(new Explanation("bandwidth/", "affected reads", ""))))
                 .isTrue();
-        assertThat(row(SLOWER).passes(List.of(new Explanation("cut/", "harmed reads", ""))))
+        assertThat(row(SLOWER).passes(List.of(new Explanation("cut/", "affected reads", ""))))
                 .isFalse();
         assertThat(row(SLOWER).passes(List.of(new Explanation("bandwidth/", "other .*", ""))))
                 .isFalse();

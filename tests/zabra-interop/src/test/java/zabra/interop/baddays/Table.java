@@ -18,7 +18,7 @@ final class Table {
     private static final String END = "<!-- end of table -->\n";
     private static final String HEAD =
             """
-            | harm | to | states | harmed server: Zabra | ZooKeeper | other servers: Zabra | ZooKeeper | Zabra is |
+            | fault | at | states | affected server: Zabra | ZooKeeper | other servers: Zabra | ZooKeeper | Zabra is |
             | --- | --- | --- | --- | --- | --- | --- | --- |
             """;
     private static final String HEAD_RECURRING =
