@@ -52,6 +52,7 @@ final class Races {
                 race("equal pieces are made and released", PiecesRace::new),
                 race("two lanes hear a session", HeardRace::new),
                 race("two lanes extend a session", ExtendedRace::new),
+                race("a lane hears a session that is due", AllowanceRace::new),
                 race("a minimum is read during a reset", StatsRace::ofDistribution),
                 race("a lane's sizes are read during a reset", StatsRace::ofLane),
                 race("a connection's latency is read during a reset", StatsRace::ofConnection));

@@ -13,8 +13,8 @@ import zabra.tree.prepare.SessionCheck;
  * Which sessions live, where they are attached, and when they expire.
  *
  * <p>Replica thread only, but for {@link Session#touch} and {@link Session#extend}. Callers give
- * monotonic milliseconds, from any origin. Inside there are two more clocks, which the names of the
- * fields tell apart: hearing time for deadlines, and worked time for allowances.
+ * monotonic milliseconds, from any origin. Deadlines use hearing time, and allowances use worked
+ * time. The name of each field says which clock it uses.
  *
  * <p><b>Deadlines.</b> A session last heard of at t expires at {@code floor((t + timeout) / tick) *
  * tick + tick}: between its timeout and one tick more. Sessions lie in buckets, one per tick. A
@@ -243,8 +243,10 @@ public final class SessionTracker implements SessionCheck {
                 if (dueTick(head) <= emptyHearingTick) {
                     head.allowForLostReports();
                 }
-                if (dueTick(head) <= emptyHearingTick && extendedTick(head) > emptyHearingTick) {
-                    beginAllowance(head, nowMillis);
+                // Reads the deadline once, because a lane may move the deadline at any time.
+                long dueTick = dueTick(head);
+                if (dueTick <= emptyHearingTick && extendedTick(head) > emptyHearingTick) {
+                    beginAllowance(head, dueTick, nowMillis);
                 }
                 if (dueTick(head) > emptyHearingTick || isExtended(head)) {
                     schedule(head);
@@ -257,10 +259,10 @@ public final class SessionTracker implements SessionCheck {
         }
     }
 
-    private void beginAllowance(TrackedSession session, long nowMillis) {
+    private void beginAllowance(TrackedSession session, long dueTick, long nowMillis) {
         // The next count includes time before now, which a new allowance must not pay for.
         long uncountedMillis = Math.clamp(nowMillis - countedMonotonicMillis, 0, workStepMillis);
-        session.beginAllowance(dueTick(session), workedMillis + uncountedMillis);
+        session.beginAllowance(dueTick, workedMillis + uncountedMillis);
     }
 
     /** Whether an extension keeps a session that is due. Such a session is checked at each tick. */

@@ -121,7 +121,7 @@ final class TrackedSession implements SessionTracker.Session {
         return (long) EXTENDED.getOpaque(this);
     }
 
-    /** Begins a full allowance, unless one has begun for this deadline. */
+    /** Begins a full allowance. Does nothing if this deadline already has one. */
     void beginAllowance(long dueTick, long workedMillis) {
         if (overdueHearingTick != dueTick) {
             overdueHearingTick = dueTick;
