@@ -179,30 +179,33 @@ public final class Handshakes {
             }
             queue.takeNext().begin();
         }
-        checkCounts();
+        assert countsAgree() : counts();
     }
 
-    /** Compares the sets with the queue, the room and the counters, in constant time. */
-    private void checkCounts() {
+    /**
+     * Compares the sets with the queue, the room and the counters. Only assertions ask, because in
+     * production an exception here would leave each new connection without a handler.
+     */
+    private boolean countsAgree() {
         int all = silent.size() + waiting.size() + begun.size();
-        if (queue.size() != waiting.size()
-                || room.size() != silent.size() + waiting.size()
-                || byAddress.size() > all
-                || (byAddress.isEmpty() && all > 0)
-                || begun.size() > max
-                || steps < 0) {
-            throw new IllegalStateException(
-                    ("the handshakes disagree: %d silent, %d waiting, %d begun, %d in the queue, %d"
-                                    + " in the room, %d addresses, %d steps")
-                            .formatted(
-                                    silent.size(),
-                                    waiting.size(),
-                                    begun.size(),
-                                    queue.size(),
-                                    room.size(),
-                                    byAddress.size(),
-                                    steps));
-        }
+        return queue.size() == waiting.size()
+                && room.size() == silent.size() + waiting.size()
+                && byAddress.size() <= all
+                && byAddress.isEmpty() == (all == 0)
+                && begun.size() <= max
+                && steps >= 0;
+    }
+
+    private String counts() {
+        return "%d silent, %d waiting, %d begun, %d in the queue, %d in the room, %d addresses, %d steps"
+                .formatted(
+                        silent.size(),
+                        waiting.size(),
+                        begun.size(),
+                        queue.size(),
+                        room.size(),
+                        byAddress.size(),
+                        steps);
     }
 
     /** Polls, because no event marks a client as overdue. */
@@ -249,7 +252,7 @@ public final class Handshakes {
                     pushOut(next.get());
                     next = room.surplus(address);
                 }
-                checkCounts();
+                assert countsAgree() : counts();
             }
         }
 

@@ -292,7 +292,7 @@ final class HandshakesTest {
         return IntStream.range(0, 200);
     }
 
-    /** {@link Handshakes} checks its counts at each event. This test adds what it sees outside. */
+    /** {@link Handshakes} asserts its own counts. This test also counts the open clients. */
     @ParameterizedTest
     @MethodSource("seeds")
     void noOrderOfEventsLosesAConnectionOrAStep(int seed) {
