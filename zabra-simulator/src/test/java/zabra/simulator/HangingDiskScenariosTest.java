@@ -70,7 +70,7 @@ final class HangingDiskScenariosTest {
         assertOthersTakeOver();
     }
 
-    /** The leader cannot store the next epoch, so it cannot end the failed move by itself. */
+    /** After a failed move, a leader begins a new epoch. With a hanging disk it cannot do that. */
     @Test
     void theLeaderGivesWayIfAFollowerReturnsWithTheEpochOfAFailedMove() {
         ensemble.rewrite(message -> {

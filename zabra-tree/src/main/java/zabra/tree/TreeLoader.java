@@ -35,7 +35,10 @@ final class TreeLoader implements StateVisitor {
     private final Map<Long, Integer> sessions = new TreeMap<>();
     private final Map<Long, Integer> aclKeys = new HashMap<>();
 
-    /** Retained until the end, or a znode that comes twice could free a key that others need. */
+    /**
+     * Keeps each ACL until the load ends. Otherwise a repeated znode could free an ACL that a later
+     * znode uses.
+     */
     private final List<Integer> heldAclKeys = new ArrayList<>();
 
     private final List<String> quotaZnodes = new ArrayList<>();

@@ -54,7 +54,10 @@ final class Leading implements Phase, Leader {
     /** Whether the current epoch is on disk. */
     private boolean started;
 
-    /** Whether the disk hung at the last ping, and no commit could do without it. */
+    /**
+     * Whether, at the last ping, this server's disk hung and the followers could not commit without
+     * it.
+     */
     private boolean waitsForHangingDisk;
 
     /**
@@ -132,7 +135,7 @@ final class Leading implements Phase, Leader {
         return learners.census(stage == LeadingStage.ESTABLISHED);
     }
 
-    /** Whether the disks of a quorum work, among this server and its followers. */
+    /** Whether this server and its followers have enough working disks for a quorum. */
     boolean canCommit() {
         return learners.canCommit() && !waitsForHangingDisk;
     }

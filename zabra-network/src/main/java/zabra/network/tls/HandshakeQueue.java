@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /**
  * The order in which waiting connections begin their handshakes. Not thread-safe.
  *
- * <p>The queue first chooses an address, so that a flood gets only the share of its addresses. It
+ * <p>The queue first chooses an address, so that many connections give an address no advantage. It
  * then chooses a connection of that address. Both choices alternate between the newest and a random
  * one. The newest has the most time left, and the random choice lets no connection starve. The
  * oldest would be the worst choice: in a long queue its client is about to give up.

@@ -108,13 +108,13 @@ public final class CertificateTrial implements Certificates.Trial {
                         + ". See docs/security.md#replace-the-authority");
     }
 
-    /** The members that admit the present files, and fail with the next ones. */
+    /** The members that accept a connection with the present files, but not with the next ones. */
     static Map<Long, ProbeResult> failOnlyWithNext(
             Set<Long> others, LongFunction<ProbeResult> now, LongFunction<ProbeResult> next) {
         Set<Long> suspects = new TreeSet<>(failures(others, next).keySet());
         // A member that is down, or that refuses the present files too, is no reason to keep them.
         suspects.removeAll(failures(suspects, now).keySet());
-        // Calls again, because a frozen or stopped member may have returned after the first call.
+        // Tries the next files again, because a member may have been down only in the first call.
         return failures(suspects, next);
     }
 

@@ -11,7 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import zabra.peer.network.ProbeResult;
 
 final class CertificateTrialTest {
-    /** The results are those of the calls with the next files, the present, and the next again. */
+    /**
+     * A row has the answers to the next files, to the present files, and to the next files again.
+     */
     @ParameterizedTest
     @CsvSource({
         "ADMITTED, false",
