@@ -274,7 +274,7 @@ final class RequestGenerator {
         OpCode op = random.nextBoolean() ? OpCode.SET_WATCHES : OpCode.SET_WATCHES2;
         List<List<String>> lists = new ArrayList<>();
         for (int i = 0; i < (op == OpCode.SET_WATCHES ? 3 : 5); i++) {
-            lists.add(i == 0 && random.nextInt(50) == 0 ? null : paths());
+            lists.add(i == 0 && random.nextInt(10) == 0 ? null : paths());
         }
         long relative = random.nextInt(4) == 0 ? random.nextLong(lastZxid + 1) : lastZxid;
         return Request.setWatches(op, relative, lists);
