@@ -103,6 +103,6 @@ final class ShellTest {
             process.destroyForcibly();
             throw new AssertionError(shell + " hangs:\n" + Files.readString(out));
         }
-        return Transcript.of(process.exitValue(), Files.readAllLines(out), Files.readAllLines(err));
+        return Transcript.of(process.exitValue(), Files.readString(out), Files.readString(err));
     }
 }

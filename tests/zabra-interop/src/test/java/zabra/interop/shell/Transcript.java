@@ -1,7 +1,6 @@
 package zabra.interop.shell;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -37,18 +36,22 @@ record Transcript(int exitCode, List<String> out, List<String> err, List<String>
             Pattern.compile(
                     "^org\\.apache\\.commons\\.cli\\.\\w+: |(?<=default is PERSISTENT)_RECURSIVE");
 
-    static Transcript of(int exitCode, List<String> out, List<String> err) {
-        List<String> events = new ArrayList<>();
-        List<String> lines = new ArrayList<>();
-        for (String line : readable(out)) {
-            if (line.startsWith("WatchedEvent ")) {
-                events.add(line);
-            } else if (!line.equals("WATCHER::")) {
-                lines.add(line);
-            }
-        }
-        Collections.sort(events);
-        return new Transcript(exitCode, lines, readable(err), events);
+    /**
+     * Matches the heading of an event, or the event, with the line break on each side. The
+     * reference prints both from another thread, so each can appear in the middle of an answer.
+     */
+    private static final Pattern EVENT = Pattern.compile("\\n(?:WATCHER::|(WatchedEvent .*))\\n");
+
+    static Transcript of(int exitCode, String out, String err) {
+        List<String> events =
+                EVENT.matcher(out)
+                        .results()
+                        .filter(match -> match.group(1) != null)
+                        .flatMap(match -> readable(match.group(1)).stream())
+                        .sorted()
+                        .toList();
+        String answers = EVENT.matcher(out).replaceAll("");
+        return new Transcript(exitCode, readable(answers), readable(err), events);
     }
 
     /** With one command, the reference may exit before or after it prints that it is connected. */
@@ -60,9 +63,9 @@ record Transcript(int exitCode, List<String> out, List<String> err, List<String>
         return new Transcript(exitCode, out, err, others);
     }
 
-    private static List<String> readable(List<String> lines) {
+    private static List<String> readable(String output) {
         List<String> readable = new ArrayList<>();
-        for (String line : lines) {
+        for (String line : output.lines().toList()) {
             if (OWN.stream().noneMatch(each -> each.matcher(line).matches())) {
                 String text = WRONG.matcher(line).replaceAll("");
                 for (Pattern each : VARIABLE) {
