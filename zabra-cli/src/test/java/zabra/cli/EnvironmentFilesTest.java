@@ -32,6 +32,11 @@ final class EnvironmentFilesTest {
     private static final String CHECK = "bin/zabra server --check conf/zoo.cfg";
 
     /**
+     * Matches whole numbers only, because the name of the temporary directory has random digits.
+     */
+    private static final Pattern SERVER_PORTS = Pattern.compile("(?<!\\d)(9010|7070)(?!\\d)");
+
+    /**
      * Prints its arguments. The real JVM answers questions about flags, and runs if REAL is set.
      */
     private static final String JAVA =
@@ -178,7 +183,8 @@ final class EnvironmentFilesTest {
                         + "CLIENT_JVMFLAGS=-Xms9m");
         assertThat(javaCommand("bin/" + command))
                 .contains("-Djute.maxbuffer=5", "-Xms9m")
-                .doesNotContain("9010", "7070", "gc.log", "-Xms8g");
+                .doesNotContain("gc.log", "-Xms8g")
+                .doesNotContainPattern(SERVER_PORTS);
     }
 
     @Test
@@ -196,7 +202,7 @@ final class EnvironmentFilesTest {
                 "conf/java.env",
                 "export " + variable + "='-Dcom.sun.management.jmxremote.port=9010 -Da=b'");
         assertThat(javaCommand("bin/zkServer.sh reload")).isEqualTo("java -Da=b");
-        assertThat(javaCommand(CHECK)).contains("-Da=b").doesNotContain("9010");
+        assertThat(javaCommand(CHECK)).contains("-Da=b").doesNotContainPattern(SERVER_PORTS);
         assertThat(javaCommand(START)).contains("9010");
     }
 
