@@ -128,6 +128,23 @@ final class DamagedFilesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void withoutAgreedOneOfTwoVotersCopiesTheDataAfterItsFilesAreMovedAside(int sid)
+            throws Exception {
+        settings.remove("db.autocreate=agreed");
+        begin(2);
+        servers.get(sid).close();
+        flip(sid, "log.");
+        assertThatThrownBy(() -> start(sid)).hasMessageContaining("data directory aside");
+
+        Files.move(data(sid), directory.resolve("aside"));
+        start(sid);
+
+        assertHasData(1);
+        assertHasData(2);
+    }
+
+    @ParameterizedTest
     @CsvSource({"1, log.", "3, log.", "3, snapshot."})
     void damageAtRestIsCoveredOnAllServersAtOnce(int count, String prefix) throws Exception {
         settings.add("scrub.interval=50ms");
