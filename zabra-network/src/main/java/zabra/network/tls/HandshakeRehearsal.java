@@ -8,8 +8,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Runs handshakes in memory between two ends that both have the server's key. The JVM thus compiles
- * the cryptography before a crowd of clients needs it. One thread uses an instance.
+ * Runs handshakes in memory between two ends that both have the server's key, and encrypts. The JVM
+ * thus compiles the cryptography before a crowd of clients needs it. One thread uses an instance.
  */
 public final class HandshakeRehearsal {
     /** TLS 1.2 needs two round trips and a half. */
@@ -17,11 +17,17 @@ public final class HandshakeRehearsal {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /** The JVM counts calls and not bytes, so short records do as well as long ones. */
+    private static final int RECORD_BYTES = 256;
+
     private final TlsContext real;
     private final SSLContext context;
     private final ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES);
     private final ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES);
     private final ByteBuffer data = ByteBuffer.allocate(BUFFER_BYTES);
+
+    /** The server's end of the last handshake. */
+    private SSLEngine server;
 
     public HandshakeRehearsal(TlsContext real) throws TlsException {
         this.real = real;
@@ -36,7 +42,7 @@ public final class HandshakeRehearsal {
     public void runOne() throws SSLException {
         // An engine without a host resumes no session.
         SSLEngine client = engine(true);
-        SSLEngine server = engine(false);
+        server = engine(false);
         toServer.clear();
         toClient.clear();
         for (int i = 0; i < ROUND_TRIPS; i++) {
@@ -46,6 +52,21 @@ public final class HandshakeRehearsal {
         if (server.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
             throw new SSLException("the handshake in memory has not finished");
         }
+    }
+
+    /**
+     * Encrypts short records at the server's end of the last handshake.
+     *
+     * @return the encrypted bytes
+     */
+    public long encrypt(int records) throws SSLException {
+        // The output of a connection is in direct buffers, for which the JDK has its own code.
+        ByteBuffer plain = ByteBuffer.allocateDirect(RECORD_BYTES);
+        long bytes = 0;
+        for (int i = 0; i < records; i++) {
+            bytes += server.wrap(plain.clear(), toClient.clear()).bytesConsumed();
+        }
+        return bytes;
     }
 
     private SSLEngine engine(boolean isClient) throws SSLException {

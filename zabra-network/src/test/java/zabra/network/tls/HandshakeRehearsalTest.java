@@ -1,5 +1,6 @@
 package zabra.network.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.netty.pkitesting.CertificateBuilder.Algorithm;
@@ -17,7 +18,7 @@ final class HandshakeRehearsalTest {
      */
     @ParameterizedTest
     @CsvSource({"ecp256, TLSv1.3", "ecp384, TLSv1.2", "rsa2048, TLSv1.2", "ed25519, TLSv1.3"})
-    void handshakesFinishWithAnyKey(Algorithm key, String protocol) throws Exception {
+    void handshakesFinishAndEncryptWithAnyKey(Algorithm key, String protocol) throws Exception {
         TestStores stores = new TestStores(directory);
         Path keys =
                 stores.write(
@@ -41,5 +42,6 @@ final class HandshakeRehearsalTest {
         for (int i = 0; i < 2; i++) {
             assertThatCode(rehearsal::runOne).doesNotThrowAnyException();
         }
+        assertThat(rehearsal.encrypt(10)).isEqualTo(2_560);
     }
 }

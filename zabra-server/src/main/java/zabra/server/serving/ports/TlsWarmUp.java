@@ -10,14 +10,17 @@ import zabra.network.tls.TlsContext;
 import zabra.server.run.Loggers;
 
 /**
- * Runs some handshakes in memory, in the background. A server that has seen few handshakes would
- * otherwise compile their code when a crowd of clients waits for it.
+ * Runs some handshakes in memory and encrypts, in the background. A new server would otherwise
+ * compile that code when a crowd of clients waits for it.
  */
 final class TlsWarmUp {
     private static final Logger LOG = Loggers.of(TlsWarmUp.class);
 
     /** More would gain little, and their garbage would stay in the heap of an idle server. */
     private static final int HANDSHAKES = 30;
+
+    /** After so many, the JVM uses the processor's instructions for AES, and not a loop in Java. */
+    private static final int RECORDS = 10_000;
 
     /** Once in a process is enough, however many servers it has. */
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
@@ -27,7 +30,7 @@ final class TlsWarmUp {
     /**
      * Starts the warm-up at the first call.
      *
-     * @param clientsWait ends the warm-up: real handshakes need the time, and warm the same code
+     * @param clientsWait ends the handshakes: real ones need the time, and warm the same code
      */
     static void begin(TlsContext context, BooleanSupplier clientsWait) {
         if (!context.usesBoringSsl() && BEGUN.compareAndSet(false, true)) {
@@ -38,11 +41,13 @@ final class TlsWarmUp {
     private static void run(TlsContext context, BooleanSupplier clientsWait) {
         try {
             HandshakeRehearsal rehearsal = new HandshakeRehearsal(context);
-            for (int i = 0; i < HANDSHAKES && !clientsWait.getAsBoolean(); i++) {
+            rehearsal.runOne();
+            rehearsal.encrypt(RECORDS);
+            for (int i = 1; i < HANDSHAKES && !clientsWait.getAsBoolean(); i++) {
                 rehearsal.runOne();
             }
         } catch (IOException | RuntimeException e) {
-            LOG.info("Cannot warm up TLS, so the first handshakes take longer: {}", e.toString());
+            LOG.info("Cannot warm up TLS, so the first clients wait longer: {}", e.toString());
         }
     }
 }
