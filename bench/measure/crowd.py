@@ -84,6 +84,8 @@ class Client:
     # None for a third of the timeout.
     rest_seconds: float | None = None
     host: str = "127.0.0.1"
+    # The client's own address; None for any.
+    own_host: str | None = None
     session: bytes = bytes(8)
     password: bytes = bytes(16)
     connected: bool = False
@@ -113,7 +115,9 @@ class Client:
                     connection.transport.abort()
 
     async def connect(self, connection: Connection) -> None:
-        await asyncio.get_running_loop().create_connection(lambda: connection, self.host, self.port, ssl=self.tls)
+        own = (self.own_host, 0) if self.own_host else None
+        loop = asyncio.get_running_loop()
+        await loop.create_connection(lambda: connection, self.host, self.port, ssl=self.tls, local_addr=own)
         head = struct.pack(">iqi", 0, 0, int(self.timeout_seconds * 1000))
         response = await connection.ask(head + self.session + struct.pack(">i", 16) + self.password + b"\0")
         granted_millis, self.session, self.password = struct.unpack(">4xi8s4x16s", response[:36])
