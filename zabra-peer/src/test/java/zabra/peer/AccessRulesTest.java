@@ -26,6 +26,7 @@ import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Layout;
+import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.Route;
@@ -147,9 +148,33 @@ final class AccessRulesTest {
                 .map(op -> {
                     client.request(1, op, record(op, path));
                     members.settle();
-                    return ErrorCode.of(client.headers().getLast().error());
+                    return client.errors().getLast();
                 })
                 .toList();
+    }
+
+    /** ZooKeeper's C client aborts the process if the reply to a multi has no results. */
+    @Test
+    void aRefusedMultiHasAResultForEachPart() {
+        store(confirmed());
+        ann.request(
+                1,
+                OpCode.MULTI,
+                out -> {
+                    for (String path : List.of("/a/b/c", "/a/x", "/a/b/d")) {
+                        new MultiHeader(OpCode.DELETE.code(), false, -1).write(out);
+                        out.writeString(path).writeInt(-1);
+                    }
+                    MultiHeader.END.write(out);
+                });
+        members.settle();
+        JuteReader reply = ann.frames().getFirst();
+        assertThat(ReplyHeader.read(reply).error()).isZero();
+        for (ErrorCode error : List.of(OK, NOAUTH, ErrorCode.RUNTIMEINCONSISTENCY)) {
+            assertThat(MultiHeader.read(reply)).isEqualTo(new MultiHeader(-1, false, error.code()));
+            assertThat(reply.readInt()).isEqualTo(error.code());
+        }
+        assertThat(MultiHeader.read(reply)).isEqualTo(MultiHeader.END);
     }
 
     @Test

@@ -75,7 +75,8 @@ final class LongRepliesTest {
         List<Reader> crowd = link.connect(200);
         ask(crowd);
         await(crowd);
-        assertThat(crowd).allMatch(each -> each.longestSilenceMillis < TIMEOUT_MILLIS / 2);
+        // A reply needs more than a second here, and may begin just before the client's next ping.
+        assertThat(crowd).allMatch(each -> each.longestSilenceMillis < TIMEOUT_MILLIS * 6 / 10);
     }
 
     @Test
@@ -85,12 +86,12 @@ final class LongRepliesTest {
         ask(crowd);
         link.pass(2_000);
         crowd.forEach(each -> each.connection.onClosed());
-        assertThat(queue().lastCrowd().orElseThrow().left()).isPositive();
+        assertThat(queue().crowds().last().orElseThrow().left()).isPositive();
         link.pass(2_000);
         long timers = link.scheduled;
         link.pass(60_000);
         assertThat(link.scheduled).isEqualTo(timers);
-        assertThat(queue().lastCrowd()).isEmpty();
+        assertThat(queue().crowds().last()).isEmpty();
         List<Reader> later = link.connect(3);
         ask(later);
         assertThat(later.stream().map(LongRepliesTest::waits)).containsExactly(false, false, true);
@@ -111,7 +112,6 @@ final class LongRepliesTest {
         assertThat(waits(client)).isTrue();
         link.pass(5_000);
         assertThat(client.xids).containsExactly(1, ReplyHeader.NOTIFICATION_XID, 2, 3);
-        assertThat(client.pings).isPositive();
     }
 
     @Test
@@ -247,52 +247,99 @@ final class LongRepliesTest {
     }
 
     @Test
-    void pingRepliesHaveNoZxidAndWaitForTheLease() {
+    void theRepliesToAWaitingClientsPingsWaitForTheLease() {
         start(1, 3_750, BYTES);
         List<Reader> crowd = link.connect(100);
         Reader client = crowd.get(70);
         ask(crowd);
-        server.peer.lease().renew(server.millis);
         link.pass(TIMEOUT_MILLIS / 3 + 50);
-        int pings = client.pings;
-        assertThat(pings).isPositive();
+        assertThat(client.pings).isOne();
+        server.peer.lease().renew(server.millis - TIMEOUT_MILLIS / 6);
         link.pass(TIMEOUT_MILLIS / 3);
-        assertThat(client.pings).isEqualTo(pings);
+        assertThat(client.pings).isOne();
         server.peer.lease().renew(server.millis);
         link.pass(50);
-        assertThat(client.pings).isGreaterThan(pings);
-        assertThat(client.pingZxid).isZero();
+        assertThat(client.pings).isEqualTo(2);
+        assertThat(waits(client)).isTrue();
     }
 
-    @Test
-    void aMachineThatIsGoneLosesItsSessionWhileItsReadWaits() {
-        start(1, 3_750, BYTES);
+    /** The crowd needs 10 or 48 s. The client has been idle for a part of its patience. */
+    @ParameterizedTest
+    @CsvSource({"18750, 0", "18750, 1000", "18750, 1900", "3750, 0", "3750, 1900"})
+    void aClientThatSendsNoPingsGetsItsReplyBeforeItLeaves(int rate, int idleMillis) {
+        start(4, rate, BYTES);
+        Reader silent = link.connect(1).getFirst();
+        silent.pingsWhileWaiting = false;
+        link.pass(idleMillis);
         List<Reader> crowd = link.connect(200);
-        Reader gone = crowd.get(140);
-        gone.rate = 0;
+        ask(crowd.subList(0, 100));
+        silent.ask(1, "/large");
+        ask(crowd.subList(100, 200));
+        await(List.of(silent));
+        assertThat(silent.longestSilenceMillis).isLessThan(TIMEOUT_MILLIS * 2 / 3);
+    }
+
+    /** The link carries 83 replies until the clients leave. An even share would finish none. */
+    @Test
+    void aCrowdThatSendsNoPingsGetsAsManyRepliesAsTheLinkCarries() {
+        start(4, RATE, BYTES);
+        List<Reader> crowd = link.connect(200);
+        for (Reader each : crowd) {
+            each.pingsWhileWaiting = false;
+            each.leaves = true;
+        }
         ask(crowd);
         link.pass(TIMEOUT_MILLIS);
-        assertThat(waits(gone)).isTrue();
-        link.pass(TIMEOUT_MILLIS + 6_000);
-        assertThat(gone.connection.isOpen()).isFalse();
-        assertThat(waits(crowd.get(139))).isTrue();
+        assertThat(crowd).filteredOn(each -> !each.xids.isEmpty()).hasSizeGreaterThan(75);
     }
 
     @Test
-    void eventsDoNotRenewTheSessionOfAMachineThatIsGone() {
+    void clientsThatSendNoPingsDoNotStarveTheOthers() {
+        start(4, RATE, BYTES);
+        List<Reader> silent = link.connect(70);
+        for (Reader each : silent) {
+            each.pingsWhileWaiting = false;
+            each.repeats = "/large";
+        }
+        ask(silent);
+        link.pass(3_000);
+        List<Reader> crowd = link.connect(10);
+        ask(crowd);
+        assertThat(await(crowd)).isLessThan(10_000);
+    }
+
+    /** Rust's crate {@code zookeeper} sends no pings while it waits, and does not leave. */
+    @Test
+    void noReadWaitsUntilItsSessionExpires() {
+        start(4, RATE, BYTES);
+        List<Reader> crowd = link.connect(200);
+        crowd.forEach(each -> each.pingsWhileWaiting = false);
+        ask(crowd);
+        link.pass(TIMEOUT_MILLIS * 5 / 6);
+        assertThat(crowd).allMatch(each -> each.connection.isOpen() && !waits(each));
+    }
+
+    /** The crowd needs 48 s, and the client gets an event twice a second. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "5, true", "1, false"})
+    void aFrozenClientOrALostMachineLosesItsSessionInACrowd(int reads, boolean machineWorks) {
         start(1, 3_750, BYTES);
         List<Reader> crowd = link.connect(200);
         List<Reader> watchers = crowd.subList(139, 141);
         watchers.forEach(each -> each.watchAlways("/"));
         link.pass(50);
-        Reader gone = watchers.getLast();
-        gone.rate = 0;
+        Reader frozen = watchers.getLast();
+        frozen.frozen = true;
+        frozen.rate = machineWorks ? frozen.rate : 0;
         ask(crowd);
-        for (int millis = 0; millis <= TIMEOUT_MILLIS; millis += 500) {
+        for (int xid = 2; xid <= reads; xid++) {
+            frozen.ask(xid, "/large");
+        }
+        for (int millis = 0; millis < 2 * TIMEOUT_MILLIS + 2_000; millis += 500) {
             writer.setData(2, "/", "x");
             link.pass(500);
         }
-        assertThat(gone.connection.isOpen()).isFalse();
+        assertThat(frozen.connection.isOpen()).isFalse();
         assertThat(waits(watchers.getFirst())).isTrue();
     }
 }

@@ -373,7 +373,7 @@ public final class PeerHarness {
         }
 
         List<ErrorCode> errors() {
-            return headers().stream().map(header -> ErrorCode.of(header.error())).toList();
+            return frames().stream().map(PeerHarness::errorOf).toList();
         }
 
         /** A socket that was full accepts what it has, and is full again. */
@@ -395,6 +395,17 @@ public final class PeerHarness {
         List<Integer> xids() {
             return headers().stream().map(ReplyHeader::xid).toList();
         }
+    }
+
+    /** The error in the header of a reply, or the first one in the results of a failed multi. */
+    static ErrorCode errorOf(JuteReader reply) {
+        int error = ReplyHeader.read(reply).error();
+        while (error == 0 && reply.remaining() > 13 && reply.peekInt() == -1) {
+            // Null data also begins with -1, but then no error code follows twice.
+            int ofPart = MultiHeader.read(reply).error();
+            error = reply.readInt() == ofPart ? ofPart : 0;
+        }
+        return ErrorCode.of(error);
     }
 
     /** Asks for a new session. */

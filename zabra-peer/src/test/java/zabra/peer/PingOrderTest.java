@@ -13,6 +13,26 @@ import zabra.protocol.ReplyHeader;
 final class PingOrderTest {
     private final PeerHarness harness = new PeerHarness();
 
+    /** Rust's crate {@code zookeeper} gives each reply to its oldest request, also a ping reply. */
+    @Test
+    void aPingRightBehindAWriteKeepsItsPlace() {
+        PeerHarness.Client client = harness.connect();
+        client.create(1, "/a", "x");
+        client.request(-2, OpCode.PING, _ -> {});
+        client.getData(2, "/a", false);
+        harness.sync();
+        assertThat(client.xids()).containsExactly(1, -2, 2);
+    }
+
+    @Test
+    void aPingPassesAWriteThatHasWaitedForTheDisk() {
+        PeerHarness.Client client = harness.connect();
+        client.create(1, "/a", "x");
+        harness.millis += 100;
+        client.request(-2, OpCode.PING, _ -> {});
+        assertThat(client.xids()).containsExactly(-2);
+    }
+
     @Test
     void tellsNoZxidInAPingBeforeTheEventsUpToIt() {
         PeerHarness.Client writer = harness.connect();

@@ -1,21 +1,29 @@
 package zabra.peer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.connection.Lane;
 import zabra.peer.port.Delivery;
 import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
+import zabra.protocol.ReplyHeader;
 import zabra.protocol.RequestHeader;
 
-/** The clients of a {@link PeerHarness} on several lanes, which share one link evenly. */
+/**
+ * The clients of a {@link PeerHarness} on several lanes, which share one link evenly. A client
+ * fails the test at a reply that it has not asked for.
+ */
 final class SharedLink {
     static final int TIMEOUT_MILLIS = 6_000;
     private static final int STEP_MILLIS = 5;
@@ -49,31 +57,64 @@ final class SharedLink {
         /** Whether {@link #delivery} throws an exception. */
         boolean broken;
 
-        /** The highest zxid of its ping replies. */
-        long pingZxid;
+        /**
+         * Whether it pings while a request is open, as the Java client does and the C client not.
+         */
+        boolean pingsWhileWaiting = true;
 
+        /** Whether its process stands still. Its machine still takes all bytes. */
+        boolean frozen;
+
+        /** Whether it leaves after two thirds of its timeout without a frame. */
+        boolean leaves;
+
+        /** The ping replies that it has got. */
         int pings;
+
         long servedMillis = Long.MAX_VALUE;
         long longestSilenceMillis;
         private long heardMillis = server.millis;
+        private long sentMillis;
+        private int openRequests;
+
+        /** The xids of the requests and pings that the server has not answered. */
+        private final List<Integer> unanswered = new ArrayList<>();
+
         private long written;
         private long frameEnd;
         private long accepted;
         private long confirmed;
 
         void ask(int xid, String path) {
-            heardMillis = server.millis;
-            take(
-                    PeerHarness.frame(
-                            xid, OpCode.GET_DATA, out -> out.writeString(path).writeBoolean(true)));
+            request(xid, OpCode.GET_DATA, out -> out.writeString(path).writeBoolean(true));
         }
 
         /** Adds a persistent watch. */
         void watchAlways(String path) {
-            take(PeerHarness.frame(1, OpCode.ADD_WATCH, out -> out.writeString(path).writeInt(0)));
+            request(1, OpCode.ADD_WATCH, out -> out.writeString(path).writeInt(0));
+        }
+
+        private void request(int xid, OpCode op, Consumer<JuteWriter> body) {
+            unanswered.add(xid);
+            openRequests += op == OpCode.PING ? 0 : 1;
+            take(PeerHarness.frame(xid, op, body));
+        }
+
+        private void tick() {
+            if (frozen || rate == 0 || !connection.isOpen()) {
+                return;
+            }
+            if (leaves && server.millis - heardMillis >= TIMEOUT_MILLIS * 2 / 3) {
+                connection.onClosed();
+                accepted = confirmed;
+            } else if (server.millis - sentMillis >= TIMEOUT_MILLIS / 3
+                    && (pingsWhileWaiting || openRequests == 0)) {
+                request(RequestHeader.PING_XID, OpCode.PING, _ -> {});
+            }
         }
 
         private void take(byte[] bytes) {
+            sentMillis = server.millis;
             connection.onBytes(bytes, 0, bytes.length);
             lane.flush();
         }
@@ -88,6 +129,7 @@ final class SharedLink {
                     pings++;
                 } else {
                     xids.add(xid);
+                    openRequests -= xid > 0 ? 1 : 0;
                     servedMillis = server.millis;
                     if (repeats != null) {
                         ask(1, repeats);
@@ -110,8 +152,11 @@ final class SharedLink {
                 frameEnd += Integer.BYTES + in.readInt();
                 int xid = in.readInt();
                 frames.add(new Frame(xid, frameEnd));
-                if (xid == RequestHeader.PING_XID) {
-                    pingZxid = Math.max(pingZxid, in.readLong());
+                // The ConnectResponse begins with 0.
+                if (xid != 0
+                        && xid != ReplyHeader.NOTIFICATION_XID
+                        && !unanswered.remove(Integer.valueOf(xid))) {
+                    unasked.add(xid);
                 }
             }
             written += length;
@@ -134,7 +179,7 @@ final class SharedLink {
             }
             Delivery.State slow = refuses ? Delivery.State.REFUSED : Delivery.State.UNDER_WAY;
             return Optional.of(
-                    new Delivery(confirmed, confirmed == accepted ? Delivery.State.DONE : slow));
+                    new Delivery(confirmed, confirmed == accepted ? Delivery.State.DONE : slow, 0));
         }
 
         @Override
@@ -163,6 +208,9 @@ final class SharedLink {
     private final PriorityQueue<Timed> timers =
             new PriorityQueue<>(
                     Comparator.comparingLong(Timed::millis).thenComparingLong(Timed::order));
+
+    /** The server would take an error in {@link Reader#send} for one of that connection. */
+    private final List<Integer> unasked = new ArrayList<>();
 
     /** How many timers the lanes have set. */
     long scheduled;
@@ -209,6 +257,8 @@ final class SharedLink {
         for (long left = millis; left > 0; left -= STEP_MILLIS) {
             server.pass(STEP_MILLIS);
             transmit();
+            readers.forEach(Reader::tick);
+            assertThat(unasked).as("replies that no client has asked for").isEmpty();
             lanes.forEach(Lane::onWakeUp);
             while (!timers.isEmpty() && timers.element().millis <= server.millis) {
                 timers.remove().task.run();

@@ -8,6 +8,7 @@ import static zabra.protocol.ErrorCode.SYSTEMERROR;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -23,6 +24,7 @@ import zabra.peer.tenant.ActiveLimit;
 import zabra.peer.tenant.LimitText;
 import zabra.peer.tenant.Resource;
 import zabra.protocol.Acl;
+import zabra.protocol.ConnectRequest;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.protocol.MultiHeader;
@@ -79,14 +81,17 @@ final class TenantLimitsTest {
         }
     }
 
-    /** Without ping replies and events. */
+    /** Without events, and replies to pings. */
     private static List<ReplyHeader> replies(Client client) {
         return client.headers().stream().filter(header -> header.xid() >= 0).toList();
     }
 
     private List<ErrorCode> errors(Client client) {
         pass(20);
-        return replies(client).stream().map(header -> ErrorCode.of(header.error())).toList();
+        return client.frames().stream()
+                .filter(frame -> frame.peekInt() >= 0)
+                .map(PeerHarness::errorOf)
+                .toList();
     }
 
     private static void read(Client client, String path, int count) {
@@ -186,22 +191,141 @@ final class TenantLimitsTest {
         assertThat(replies(again)).hasSize(1);
     }
 
-    @Test
-    void aClientThatWaitsLongerThanItsTimeoutKeepsItsSessionAndHoldsNoMemory() {
+    /** Twenty clients have asked for five seconds each of the limit on /a. */
+    private void runIntoDebt() {
         List<Client> others = Stream.generate(server::connect).limit(19).toList();
         limit("l path=/a bytes=1000");
-        // Each of these costs five seconds.
         others.forEach(other -> other.setData(1, "/a", "x".repeat(100_000)));
         ann.setData(1, "/a", "x".repeat(100_000));
-        ann.setData(2, "/a", "y".repeat(100_000));
         assertThat(errors(ann)).containsExactly(OK);
-        for (int second = 0; second < 98; second++) {
-            pass(1_000);
-            assertThat(ann.xids()).containsOnly(RequestHeader.PING_XID);
+    }
+
+    private static void ping(Client client) {
+        client.request(RequestHeader.PING_XID, OpCode.PING, _ -> {});
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100_000, 1_000_000})
+    void aClientThatWaitsLongerThanItsTimeoutGetsOneReplyForEachPing(int bytes) {
+        runIntoDebt();
+        ann.setData(2, "/a", "y".repeat(bytes));
+        for (int seconds = 0; seconds < 98; seconds += 7) {
+            pass(7_000);
+            assertThat(ann.xids()).isEmpty();
+            ping(ann);
+            assertThat(ann.headers())
+                    .containsExactly(
+                            new ReplyHeader(
+                                    RequestHeader.PING_XID, server.peer.tree().lastZxid(), 0));
         }
         assertThat(server.used(MemoryKind.REQUESTS)).isZero();
         pass(2_000);
-        assertThat(errors(ann)).containsExactly(OK);
+        assertThat(ann.xids()).containsExactly(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100_000})
+    void aClientThatSendsNoPingsGetsOneReplyInEachHalfOfItsTimeout(int bytes) {
+        runIntoDebt();
+        for (int xid = 2; xid <= 4; xid++) {
+            ann.setData(xid, "/a", "y".repeat(bytes));
+        }
+        for (int xid = 2; xid <= 4; xid++) {
+            pass(14_900);
+            assertThat(ann.xids()).isEmpty();
+            pass(100);
+            assertThat(ann.xids()).containsExactly(xid);
+        }
+    }
+
+    @Test
+    void requestsThatPassALimitAddNothingToItsDebt() {
+        List<Client> silent = Stream.generate(server::connect).limit(20).toList();
+        limit("l path=/a bytes=1000");
+        for (Client each : silent) {
+            for (int xid = 1; xid <= 4; xid++) {
+                each.setData(xid, "/a", "x".repeat(5_000));
+            }
+        }
+        // All requests would cost 400 s, and those that have waited for their rate cost 115 s.
+        for (int seconds = 0; seconds < 130; seconds += 10) {
+            pass(10_000);
+            ping(ann);
+        }
+        read(ann, "/a/none", 2);
+        assertThat(replies(ann)).hasSize(2);
+    }
+
+    @Test
+    void pingsPassWaitingRequestsInAnyPacketsAndLeaveTheirOrder() {
+        runIntoDebt();
+        read(ann, "/a", 1);
+        pass(200);
+        Random random = new Random(1);
+        ByteArrayOutputStream stream = new ByteArrayOutputStream();
+        for (int xid = 2; xid <= 200; xid++) {
+            String path = "/a/" + "x".repeat(1 + random.nextInt(50));
+            stream.writeBytes(
+                    PeerHarness.frame(
+                            xid, OpCode.EXISTS, out -> out.writeString(path).writeBoolean(false)));
+            if (xid % 2 == 0) {
+                stream.writeBytes(PeerHarness.frame(RequestHeader.PING_XID, OpCode.PING, _ -> {}));
+            }
+        }
+        byte[] bytes = stream.toByteArray();
+        for (int from = 0, to; from < bytes.length; from = to) {
+            to = Math.min(bytes.length, from + 1 + random.nextInt(150));
+            ann.send(Arrays.copyOfRange(bytes, from, to));
+            pass(5);
+        }
+        assertThat(ann.xids()).hasSize(100).containsOnly(RequestHeader.PING_XID);
+        limit("");
+        pass(300);
+        assertThat(ann.xids()).isEqualTo(IntStream.rangeClosed(1, 200).boxed().toList());
+    }
+
+    @Test
+    void aPingThatPassesTheWatchesOfAReturningClientShowsNoLaterZxid() {
+        long seen = server.peer.tree().lastZxid();
+        limit("l path=/ requests=1");
+        IntStream.range(0, 3).forEach(_ -> read(ann, "/a", 1));
+        Client returning = server.new Client();
+        returning.send(
+                PeerHarness.connectFrame(
+                        new ConnectRequest(
+                                0, seen, 30_000, ann.sessionId, ann.password, true, false)));
+        pass(5);
+        returning.frames();
+        returning.request(
+                1,
+                OpCode.SET_WATCHES,
+                out -> out.writeLong(seen).writeInt(0).writeInt(0).writeInt(0));
+        pass(200);
+        ping(returning);
+        assertThat(returning.headers())
+                .containsExactly(new ReplyHeader(RequestHeader.PING_XID, seen, 0));
+    }
+
+    @Test
+    void aPingDoesNotPassTheEndOfItsSession() {
+        runIntoDebt();
+        read(ann, "/a", 1);
+        ann.request(2, OpCode.CLOSE_SESSION, _ -> {});
+        pass(200);
+        ping(ann);
+        assertThat(ann.xids()).isEmpty();
+    }
+
+    @Test
+    void aPingRightBehindAWaitingRequestKeepsItsPlace() {
+        runIntoDebt();
+        read(ann, "/a", 1);
+        ping(ann);
+        ann.getData(2, "/a", false);
+        pass(1_000);
+        limit("");
+        pass(300);
+        assertThat(ann.xids()).containsExactly(1, RequestHeader.PING_XID, 2);
     }
 
     @Test
@@ -456,7 +580,7 @@ final class TenantLimitsTest {
         read(admin, "/zookeeper", 1);
         multi(admin, LimitText.PATH + "/child", "/a/1");
         read(admin, LimitText.PATH + "/child", 1);
-        assertThat(errors(admin)).containsExactly(OK, NOAUTH, NOAUTH, OK, NONODE);
+        assertThat(errors(admin)).containsExactly(OK, NOAUTH, NOAUTH, NOAUTH, NONODE);
     }
 
     private List<Client> askForSessions(int count) {

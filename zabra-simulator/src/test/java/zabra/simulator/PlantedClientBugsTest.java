@@ -42,6 +42,16 @@ class PlantedClientBugsTest {
     }
 
     @Test
+    void aPingReplyWithoutAPingIsFound() {
+        found(() ->
+                        frame ->
+                                xid(frame) == RequestHeader.PING_XID
+                                        ? List.of(frame, frame)
+                                        : List.of(frame))
+                .by("a client gets only the replies that it has asked for");
+    }
+
+    @Test
     void repliesOutOfOrderAreFound() {
         found(() ->
                         new Function<>() {

@@ -18,7 +18,6 @@ import zabra.peer.port.Transport;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
-import zabra.protocol.RequestHeader;
 
 /**
  * A client connection in memory. The peer serves it on a lane, by the same rules as a socket. It
@@ -172,11 +171,7 @@ public final class LocalConnection implements AutoCloseable {
                             >= output.getInt(output.readerIndex())) {
                 byte[] frame = new byte[output.readInt()];
                 output.readBytes(frame);
-                JuteReader reply = new JuteReader(frame);
-                // The server pings a client that a limit delays.
-                if (reply.peekInt() != RequestHeader.PING_XID) {
-                    replies.add(Optional.of(reply));
-                }
+                replies.add(Optional.of(new JuteReader(frame)));
             }
             if (!output.isReadable()) {
                 output.clear().capacity(0);

@@ -18,6 +18,7 @@ final class TcpInfo {
     private static final int UNACKED_PACKETS = 24;
     private static final int ACKED_BYTES = 120;
     private static final int UNSENT_BYTES = 144;
+    private static final int SHORTEST_ROUND_TRIP_MICROS = 148;
 
     /** The client's receive window. Linux before 5.4 leaves this field 0. */
     private static final int WINDOW_BYTES = 228;
@@ -36,7 +37,11 @@ final class TcpInfo {
         long confirmed = info.getLong(ACKED_BYTES);
         return confirmed == 0
                 ? Optional.empty()
-                : Optional.of(new Delivery(confirmed, state(info)));
+                : Optional.of(
+                        new Delivery(
+                                confirmed,
+                                state(info),
+                                Math.max(0, info.getInt(SHORTEST_ROUND_TRIP_MICROS) / 1_000)));
     }
 
     private static Delivery.State state(ByteBuffer info) {

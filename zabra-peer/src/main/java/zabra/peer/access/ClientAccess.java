@@ -3,11 +3,13 @@ package zabra.peer.access;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import zabra.peer.load.RequestClass;
 import zabra.protocol.Effect;
 import zabra.protocol.Id;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.tree.acl.Acls;
@@ -73,7 +75,22 @@ public final class ClientAccess {
         return enforced == null || enforced.allows(request);
     }
 
-    /** The same for one need. */
+    /** The index of the first part that the enforced rules refuse; 0 if they refuse none. */
+    public int refusedPart(RequestClass request) {
+        if (enforced == null || request.op() != OpCode.MULTI || !request.isComplete()) {
+            return 0;
+        }
+        try {
+            return IntStream.range(0, request.parts())
+                    .filter(part -> !RequestNeeds.part(request, part, enforced))
+                    .findFirst()
+                    .orElse(0);
+        } catch (MarshallingException e) {
+            return 0;
+        }
+    }
+
+    /** The same as {@link #allows(RequestClass)} for one need. */
     public boolean allows(String path, Need need) {
         return enforced == null || RequestNeeds.visit(path, need, enforced);
     }

@@ -43,19 +43,23 @@ final class RequestNeeds {
             boolean all = prefix == null || prefix.isBlank();
             return visit(all ? "" : prefix.replaceFirst("/$", ""), Need.STAT, visitor);
         }
-        byte[] frame = request.array();
         for (int part = 0; part < request.parts(); part++) {
-            Need need = needOf(request, part);
-            int from = request.pathFrom(part);
-            int end = request.pathEnd(part);
-            if (need == Need.CREATE_SEQUENTIAL) {
-                end = parentEnd(frame, from, end);
-            }
-            if (!visitor.visit(frame, from, end, need)) {
+            if (!part(request, part, visitor)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The same for one part of a complete request. */
+    static boolean part(RequestClass request, int part, Visitor visitor) {
+        Need need = needOf(request, part);
+        int from = request.pathFrom(part);
+        int end = request.pathEnd(part);
+        if (need == Need.CREATE_SEQUENTIAL) {
+            end = parentEnd(request.array(), from, end);
+        }
+        return visitor.visit(request.array(), from, end, need);
     }
 
     /**

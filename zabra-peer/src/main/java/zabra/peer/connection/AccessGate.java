@@ -50,7 +50,8 @@ final class AccessGate {
 
     /** Answers with NoAuth, and counts what the rules refuse of the request. */
     Verdict refuse(int xid, RequestClass request) {
-        Verdict verdict = connection.dispatcher.refuse(xid, ErrorCode.NOAUTH);
+        int part = connection.handle.access(control, connection.identities()).refusedPart(request);
+        Verdict verdict = connection.dispatcher.refuse(xid, ErrorCode.NOAUTH, part);
         if (verdict == Verdict.ANSWERED) {
             connection.handle.access(control, connection.identities()).refused(request);
         }

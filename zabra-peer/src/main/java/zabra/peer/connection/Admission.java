@@ -18,11 +18,8 @@ final class Admission {
     /** Shorter waits would wake the lane for each request. */
     private static final int DELAY_MILLIS_MIN = 2;
 
-    /**
-     * The server reads no pings of a waiting client. It sends ping replies, so that the client
-     * stays.
-     */
-    private static final int PING_MILLIS = 250;
+    /** A waiting request notices a change of the limits after this time. */
+    private static final int DELAY_MILLIS_MAX = 250;
 
     private final ClientConnection connection;
     private final ClientLimits limits;
@@ -33,8 +30,8 @@ final class Admission {
     /** The version for which the limits were selected; -1 if they must be selected again. */
     private long version = -1;
 
-    /** The start of the current wait, or its last ping reply. */
-    private long silentSinceMillis = Long.MAX_VALUE;
+    /** Whether the request that was checked last runs before its rates allow it. */
+    private boolean early;
 
     /** Whether no limit applies to the request that was checked last. */
     private boolean exempt;
@@ -164,25 +161,27 @@ final class Admission {
     /**
      * How long the rates make a request wait. May take the tree lock.
      *
+     * <p>The wait ends when the server has taken no frame of the client for half of its session
+     * timeout. Some clients send no pings while they wait, and leave after two thirds.
+     *
      * @param request null for one that is not read yet
      */
     long delayMillis(RequestClass request) {
         refresh();
-        return limits.delayMillis(request, lane.nowMillis());
+        long millis = limits.delayMillis(request, lane.nowMillis());
+        if (millis == 0) {
+            return 0;
+        }
+        long patience = connection.session().timeoutMillis() / 2 - connection.pings.silentMillis();
+        early = patience <= 0;
+        return Math.clamp(patience, 0, millis);
     }
 
-    /** Pauses the connection for at most this long, and keeps the session and the client alive. */
+    /** Pauses the connection for at most this long. */
     void delay(long millis) {
-        int interval =
-                Math.clamp(connection.session().timeoutMillis() / 4, DELAY_MILLIS_MIN, PING_MILLIS);
-        silentSinceMillis = Math.min(silentSinceMillis, lane.nowMillis());
-        if (lane.nowMillis() - silentSinceMillis >= interval / 2) {
-            silentSinceMillis = lane.nowMillis();
-            connection.sender.replyToUnreadPing();
-        }
         connection.waits.begin(WaitReason.TENANT_LIMIT);
-        connection.flow().pause();
-        scheduler.schedule(this::endDelay, Math.clamp(millis, DELAY_MILLIS_MIN, interval));
+        connection.flow().pauseForLong();
+        scheduler.schedule(this::endDelay, Math.clamp(millis, DELAY_MILLIS_MIN, DELAY_MILLIS_MAX));
     }
 
     /** Pauses the connection briefly, because other requests decide on the answer. */
@@ -197,10 +196,11 @@ final class Admission {
 
     /** The request that was checked last is answered or passed on. */
     void charge(RequestClass request, long replyBytes) {
-        silentSinceMillis = Long.MAX_VALUE;
         if (!limits.isEmpty() && !exempt) {
-            limits.charge(request, replyBytes, connection.flow().inFlight(), lane.nowMillis());
+            limits.charge(
+                    request, replyBytes, connection.flow().inFlight(), early, lane.nowMillis());
         }
+        early = false;
     }
 
     /** The connection is closed. */

@@ -49,6 +49,7 @@ public final class ClientConnection implements ClientHandle.Connection {
     final Admission admission;
     final SessionHandshake handshake;
     final ReplySender sender;
+    final Pings pings;
     final RequestDispatcher dispatcher;
 
     private ConnectionState state = ConnectionState.NEW;
@@ -85,6 +86,7 @@ public final class ClientConnection implements ClientHandle.Connection {
         admission = new Admission(this, scheduler);
         handshake = new SessionHandshake(this, context, transport);
         sender = new ReplySender(this, scheduler);
+        pings = new Pings(this, scheduler);
         dispatcher = new RequestDispatcher(this, scheduler);
     }
 
@@ -222,6 +224,8 @@ public final class ClientConnection implements ClientHandle.Connection {
             return;
         }
         try {
+            lane.readClock();
+            pings.bytesCame();
             afterInput(input.take(bytes, offset, length, dispatcher));
         } catch (RuntimeException | Error e) {
             failInInput(e);
@@ -242,6 +246,7 @@ public final class ClientConnection implements ClientHandle.Connection {
             return;
         }
         try {
+            lane.readClock();
             afterInput(input.takeKept(dispatcher));
         } catch (RuntimeException | Error e) {
             failInInput(e);
@@ -252,7 +257,9 @@ public final class ClientConnection implements ClientHandle.Connection {
     }
 
     private void afterInput(boolean anyFrame) {
-        if (anyFrame && session() != null) {
+        boolean anyPing =
+                state == ConnectionState.OPEN && flow.answersPings() && pings.answerWaiting();
+        if ((anyFrame || anyPing) && session() != null) {
             session().touch(lane.nowMillis());
         } else if (waits.delaysRequest()) {
             renewIfPaused(false);
@@ -260,22 +267,23 @@ public final class ClientConnection implements ClientHandle.Connection {
         sender.takeLaneBuffer();
         if (isOpen()) {
             flow.pauseIfOverLimit();
-            if (flow.awaitsMemory() || flow.isReceiving() || flow.isDelayedUnread()) {
+            if (flow.awaitsMemory() || flow.isReceiving() || flow.isDelayed()) {
                 scheduler.slow.add(this);
             }
         }
     }
 
     /**
-     * Renews the session while the server does not read its pings.
+     * Renews the session while a frame of the client waits, or may wait in the socket.
      *
-     * @param answered whether the client gets output. Otherwise the session is only extended
+     * @param answered whether the client gets output. That touches the session only if the server
+     *     would not see a ping. Otherwise the session is extended
      */
     void renewIfPaused(boolean answered) {
-        if (!flow.isPaused() || !hasSession()) {
+        if (!flow.isPaused() || !hasSession() || (flow.isReading() && input.isEmpty())) {
             return;
         }
-        if (answered) {
+        if (answered && !waits.letsPingsPass()) {
             session().touch(lane.nowMillis());
         } else {
             session().extend(lane.nowMillis());
@@ -366,6 +374,7 @@ public final class ClientConnection implements ClientHandle.Connection {
 
     /** An operator ends the session. */
     public void closeSession() {
+        lane.readClock();
         lane.beginBatch();
         expire(EndedSessions.Reason.OPERATOR, "an operator expired it");
         lane.endBatch();

@@ -21,6 +21,7 @@ final class ConnectionOutput {
     private long unread;
 
     private long writtenBytes;
+    private long sentMillis;
     private boolean blocked;
     private long progressMillis;
 
@@ -50,6 +51,7 @@ final class ConnectionOutput {
     private void write(byte[] bytes, int offset, int length) {
         transport.send(bytes, offset, length);
         writtenBytes += length;
+        sentMillis = lane.nowMillis();
         setUnread(unread + length);
         lane.queued(length);
         lane.stats.countBytesSent(length);
@@ -58,7 +60,7 @@ final class ConnectionOutput {
     private void fillTransport() {
         while (!backlog.isEmpty() && !blocked) {
             long room = memory.writeBytes() - unread;
-            if (room <= 0 || (lane.isBusy() && backlog.length() > MemoryLimits.SMALL_BYTES)) {
+            if (room <= 0 || (backlog.length() > MemoryLimits.SMALL_BYTES && lane.isBusy())) {
                 return;
             }
             backlog.writeNext(sink, (int) room);
@@ -112,12 +114,13 @@ final class ConnectionOutput {
                 .orElseGet(() ->
                         new Delivery(
                                 writtenBytes - unread,
-                                blocked ? Delivery.State.UNDER_WAY : Delivery.State.DONE));
+                                blocked ? Delivery.State.UNDER_WAY : Delivery.State.DONE,
+                                0));
     }
 
-    /** Whether the client's machine has all output. */
-    boolean isDelivered() {
-        return bytes() == 0 && delivery().state() == Delivery.State.DONE;
+    /** When the socket last got output. */
+    long sentMillis() {
+        return sentMillis;
     }
 
     /** See {@link Backlog#eventBytes}. */

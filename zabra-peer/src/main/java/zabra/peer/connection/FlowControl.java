@@ -82,9 +82,9 @@ public final class FlowControl {
         return mode != Input.UNREAD;
     }
 
-    /** Whether the server delays a request, and cannot see whether the client still sends. */
-    boolean isDelayedUnread() {
-        return !isReading() && (waits.delaysRequest() || inFlight > 0);
+    /** Whether the server delays a request, so that a silent client may still be alive. */
+    boolean isDelayed() {
+        return isReading() ? waits.letsPingsPass() : waits.delaysRequest() || inFlight > 0;
     }
 
     /** Pauses until no request is in flight. At least one must be. */
@@ -193,7 +193,11 @@ public final class FlowControl {
     }
 
     void pauseIfOverLimit() {
-        if (isPaused() ? !input.hasRoom() : mustWait()) {
+        if (!isPaused() && measuredReasons() == WaitReason.UNREAD_OUTPUT.bit()) {
+            // The server reads on, so that it knows whether the client still sends.
+            pauseBriefly();
+        }
+        if (isPaused() ? !input.hasRoom(waits.letsPingsPass()) : mustWait()) {
             pause();
         }
     }
@@ -214,12 +218,17 @@ public final class FlowControl {
     }
 
     /**
-     * Pauses, and releases the memory that was reserved for the reply, because the pause may be
-     * long.
+     * Pauses, but reads on to find the client's pings. Releases the memory that was reserved for
+     * the reply, because the pause may be long.
      */
-    void pauseWithoutReplyRoom() {
+    void pauseForLong() {
         replyRoom.release();
-        pause();
+        mode = Input.COLLECTED;
+    }
+
+    /** Whether the pings behind a waiting request may be answered now. */
+    boolean answersPings() {
+        return waits.letsPingsPass() && output.bytes() <= memory.outputBytesMax();
     }
 
     /** Pauses, but reads on while little input waits. That saves two system calls. */

@@ -1,13 +1,18 @@
 package zabra.peer.connection;
 
+import java.util.function.IntPredicate;
+import zabra.peer.limits.Account;
+import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.JuteReader;
+import zabra.protocol.OpCode;
+import zabra.protocol.RequestHeader;
 import zabra.protocol.txn.RequestRecord;
 
 /**
  * Splits a client's bytes into frames. It keeps incomplete frames, and frames that are not wanted
- * yet. Each call handles one batch of input: the lane's clock is read before it, and the read side
- * of the tree lock, if a frame took it, is released after it. Lane thread only.
+ * yet. Each call handles one batch of input: the caller reads the lane's clock before it, and the
+ * read side of the tree lock, if a frame took it, is released after it. Lane thread only.
  */
 final class FrameInput {
     /** Gets the frames. */
@@ -39,6 +44,9 @@ final class FrameInput {
     /** What is read ahead from a socket while memory is short. */
     private static final int SCARCE_READ_BYTES = 1024;
 
+    /** What is read behind a waiting request, to find pings. The longest usual write fits twice. */
+    private static final int READ_AHEAD_BYTES = 2 << 20;
+
     private final LaneState lane;
     private final InputBuffer kept = new InputBuffer();
     private boolean busy;
@@ -54,6 +62,9 @@ final class FrameInput {
 
     private long receivedBytes;
     private long consumedBytes;
+
+    /** The last kept bytes, in which {@link #removePings} has not searched yet. */
+    private int unsearchedBytes;
 
     FrameInput(LaneState lane) {
         this.lane = lane;
@@ -79,9 +90,16 @@ final class FrameInput {
         return consumedBytes + expected;
     }
 
-    /** Whether it keeps so little that a paused connection may read on. */
-    boolean hasRoom() {
-        return kept.length() <= MemoryLimits.SMALL_BYTES && !lane.memory.input.isReached();
+    /**
+     * Whether it keeps so little that a paused connection may read on. The search for pings may use
+     * half of the memory for input, so that other connections keep the other half.
+     */
+    boolean hasRoom(boolean searchesPings) {
+        if (kept.length() <= MemoryLimits.SMALL_BYTES) {
+            return !lane.memory.input.isReached();
+        }
+        Account all = lane.memory.budget.of(MemoryKind.INPUT);
+        return searchesPings && kept.length() <= READ_AHEAD_BYTES && all.used() < all.max() / 2;
     }
 
     /** Whether frames are being passed on at this moment. */
@@ -96,6 +114,7 @@ final class FrameInput {
      */
     boolean take(byte[] bytes, int offset, int length, Owner owner) {
         receivedBytes += length;
+        unsearchedBytes = Math.min(unsearchedBytes, kept.length()) + length;
         int missing = expected - kept.length();
         if (expected <= MemoryLimits.SMALL_BYTES || missing <= 0 || missing >= length) {
             return takePart(bytes, offset, length, owner);
@@ -133,6 +152,53 @@ final class FrameInput {
             charge();
         }
         return consumed > start;
+    }
+
+    /**
+     * Removes the pings from the kept frames, and returns their number. The search ends at the
+     * first frame that a ping must not pass.
+     *
+     * @param remove false to leave the pings that have come so far in their places, for good
+     * @param mayPass says by its operation code whether a ping may pass a frame
+     */
+    int removePings(boolean remove, IntPredicate mayPass) {
+        byte[] bytes = kept.array();
+        int end = kept.start() + kept.length();
+        int from = end - Math.min(unsearchedBytes, kept.length());
+        int to = from;
+        int pings = 0;
+        JuteReader in = new JuteReader();
+        while (end - from >= Integer.BYTES + RequestHeader.LENGTH) {
+            int length = in.wrap(bytes, from, end - from).readInt();
+            if (length < RequestHeader.LENGTH || length > in.remaining()) {
+                break;
+            }
+            in.readInt();
+            int code = in.readInt();
+            int size = Integer.BYTES + length;
+            // The first frame waits for a reason, also if it is a ping.
+            if (remove && code == OpCode.PING.code() && from > kept.start()) {
+                pings++;
+                lane.stats.countReceived(length);
+            } else if (code == OpCode.PING.code() || mayPass.test(code)) {
+                move(bytes, from, to, size);
+                to += size;
+            } else {
+                break;
+            }
+            from += size;
+        }
+        move(bytes, from, to, end - from);
+        unsearchedBytes = end - from;
+        kept.shorten(from - to);
+        consumedBytes += from - to;
+        return pings;
+    }
+
+    private static void move(byte[] bytes, int from, int to, int length) {
+        if (from != to) {
+            System.arraycopy(bytes, from, bytes, to, length);
+        }
     }
 
     /**

@@ -42,7 +42,7 @@ final class InputBuffer {
     /**
      * Adds bytes at the end.
      *
-     * @param expected the length that will be needed; it grows no further in advance
+     * @param expected the length that will be needed. Beyond it, the array grows by a quarter
      */
     void append(byte[] source, int offset, int count, int expected) {
         if (count == 0) {
@@ -63,10 +63,25 @@ final class InputBuffer {
                 new byte
                         [whole
                                 ? Math.addExact(expected, newStart + RequestRecord.ROOM_BEHIND)
-                                : Math.max(needed, Math.min(bytes.length * 2, expected))];
+                                : Math.max(
+                                        needed,
+                                        Math.clamp(
+                                                bytes.length * 2L,
+                                                0,
+                                                Math.max(expected, length + length / 4)))];
         System.arraycopy(bytes, start, larger, newStart, length);
         bytes = larger;
         start = newStart;
+    }
+
+    /** The array, whose bytes the caller may change. */
+    byte[] array() {
+        return bytes;
+    }
+
+    /** Forgets so many bytes at the end. */
+    void shorten(int count) {
+        length -= count;
     }
 
     /** Removes and returns all bytes. {@link #keepRest} returns those that were not used. */

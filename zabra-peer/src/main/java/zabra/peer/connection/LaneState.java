@@ -33,6 +33,9 @@ final class LaneState {
      */
     private static final int PASS_BYTES = 1 << 20;
 
+    /** The same after this time. TLS on a small or cold CPU needs long for few bytes. */
+    private static final int PASS_MILLIS = 3;
+
     private final Mailbox mailbox;
     private final Clock clock;
     private final TreeLock treeLock;
@@ -49,6 +52,7 @@ final class LaneState {
     private final SharedLimit.Part requestBytes;
     int unflushedBytes;
     long passBytes;
+    private long passStartMillis;
 
     // See Turn.
     int pass;
@@ -125,11 +129,10 @@ final class LaneState {
     }
 
     /**
-     * A batch of input begins. Output that the replica has posted is sent first, so that no answer
-     * of the lane overtakes an event.
+     * A batch of input begins, after {@link #readClock}. Output that the replica has posted is sent
+     * first, so that no answer of the lane overtakes an event.
      */
     void beginBatch() {
-        readClock();
         nowMicros = clock.monotonicMicros();
         names.at(nowMillis);
         mailbox.drain();
@@ -157,12 +160,16 @@ final class LaneState {
 
     /** Counts output that was queued for a socket. */
     void queued(int bytes) {
+        if (passBytes == 0) {
+            passStartMillis = nowMillis;
+        }
         unflushedBytes += bytes;
         passBytes += bytes;
     }
 
     /** Whether long output should wait for the next pass. */
     boolean isBusy() {
-        return passBytes >= PASS_BYTES;
+        return passBytes >= PASS_BYTES
+                || (passBytes > 0 && clock.monotonicMillis() - passStartMillis >= PASS_MILLIS);
     }
 }

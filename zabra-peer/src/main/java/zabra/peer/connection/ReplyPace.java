@@ -3,154 +3,143 @@ package zabra.peer.connection;
 import zabra.peer.port.Delivery;
 
 /**
- * Measures how fast one connection gets its long replies, and says what that means for the replies
- * that wait. A fast reply shows that the link and the CPU have room for more replies. A late reply
- * shows the opposite, unless its own client is the cause. Lane thread only.
+ * Measures how fast one connection gets its long replies, and says how much room that leaves for
+ * the replies of other connections. Lane thread only.
  */
 final class ReplyPace {
-    /**
-     * A reply that takes less than this is fast. A higher value would let more replies begin at
-     * once, and more packets would be lost.
-     */
-    private static final int FAST_MILLIS_MAX = 250;
-
-    /**
-     * A fast reply makes room for at most this many others, because their clients may have slower
-     * links.
-     */
-    private static final int FOLLOWERS_MAX = 4;
-
-    /** A reply is late if it takes more than this part of the session timeout. */
-    private static final int LATE_DIVISOR = 6;
-
-    /** The rate is an average over about this time. */
-    private static final double MEMORY_MILLIS = 500;
-
-    /** The measuring ends for a client that has refused bytes for so long in all. */
-    private static final int REFUSED_MILLIS_MAX = 500;
-
-    private static final int SECOND_MILLIS = 1_000;
-
-    private final int timeoutMillis;
-    private final int fastMillis;
-
-    /** The longest reply that is under way. */
-    private long replyBytes;
-
-    /** The bytes that the client must still get until it has that reply. */
-    private long longestOwedBytes;
-
-    private long owedBytes;
-    private long confirmedBytes;
-    private double recentBytes;
-    private double recentMillis;
-    private long beganMillis;
-    private long measuredMillis;
-    private long refusedMillis;
-    private boolean refused;
-    private boolean waitsForServer;
-
-    ReplyPace(int timeoutMillis, long confirmedBytes) {
-        this.timeoutMillis = timeoutMillis;
-        this.fastMillis =
-                Math.clamp(timeoutMillis / LATE_DIVISOR / 4, FOLLOWERS_MAX + 1, FAST_MILLIS_MAX);
-        this.confirmedBytes = confirmedBytes;
+    enum State {
+        /** The reply has just begun, and takes room for its bytes. */
+        NEW,
+        /** The last reply was fast, and makes room for another. Case: a crowd on a fast link. */
+        FAST,
+        /** The reply takes room only for the bytes that will soon arrive. Case: a lost machine. */
+        SLOW,
+        /** The client does not read, so the reply takes no room. Case: frozen clients. */
+        REFUSED,
+        /** The connection has no long reply. */
+        OVER
     }
 
-    /** A reply of this length begins. */
-    void begin(long bytes, long nowMillis) {
-        if (isDone()) {
-            replyBytes = 0;
-            measuredMillis = nowMillis;
+    /** A reply is fast if it arrives within this time. It then makes room for as long. */
+    private static final int FAST_MILLIS = 100;
+
+    /** With this time, two replies take all room on a link of 5 Mbit/s. */
+    private static final int SOON_MILLIS = 2_000;
+
+    /** A reply starts late if its first bytes need so much longer than a round trip. */
+    private static final int LATE_MILLIS = 10;
+
+    /** A reply without an arrived byte keeps its room until TCP has sent a lost packet again. */
+    private static final int RESEND_MILLIS = 300;
+
+    private State state = State.OVER;
+    private long roomBytes;
+
+    // The reply that is measured.
+    private long replyBytes;
+    private long beganMillis;
+    private long arrivedBytes;
+    private boolean startedLate;
+
+    /** The bytes that have not arrived, also those of later replies. */
+    private long owedBytes;
+
+    private long confirmedBytes;
+    private long measuredMillis;
+
+    State state() {
+        return state;
+    }
+
+    /** The room that this connection makes for other replies. Negative if it takes room. */
+    long roomBytes() {
+        return roomBytes;
+    }
+
+    boolean isUnderWay() {
+        return state == State.NEW || state == State.SLOW;
+    }
+
+    /** Whether the connection has just got a reply of this length fast. */
+    boolean isFastFor(long bytes) {
+        return state == State.FAST && bytes <= replyBytes;
+    }
+
+    void begin(long bytes, ConnectionOutput output, long now) {
+        if (state == State.OVER) {
+            confirmedBytes = output.delivery().confirmedBytes();
+        }
+        if (owedBytes == 0 || bytes > replyBytes) {
+            restart(now);
+            if (!isFastFor(bytes)) {
+                replyBytes = bytes;
+                enter(State.NEW, -bytes);
+            }
         }
         owedBytes += bytes;
-        // A busy client is never done, so a reply that has arrived must stop counting here.
-        if (bytes >= replyBytes || longestOwedBytes <= 0) {
-            replyBytes = bytes;
-            longestOwedBytes = owedBytes;
-        }
-        beganMillis = nowMillis;
     }
 
     /**
-     * @param moreToCome whether the server has more output, or may get more from the replica
-     * @param hasUnoffered whether the socket would take output that the server has not offered yet
-     * @return the bytes that have reached the client since the last measurement
+     * @param moreToCome whether the server may still make output for the replies that have begun
+     * @param signs gets what the reply shows about the link
      */
-    long measure(Delivery delivery, boolean moreToCome, boolean hasUnoffered, long nowMillis) {
-        long millis = nowMillis - measuredMillis;
+    void measure(ConnectionOutput output, boolean moreToCome, SlowReplies.Signs signs, long now) {
+        Delivery delivery = output.delivery();
         long bytes = Math.max(0, delivery.confirmedBytes() - confirmedBytes);
-        double kept = MEMORY_MILLIS / (MEMORY_MILLIS + (double) millis);
-        recentBytes = recentBytes * kept + (double) bytes;
-        recentMillis = recentMillis * kept + (double) millis;
+        if (arrivedBytes == 0 && bytes > 0 && isUnderWay()) {
+            startedLate = measuredMillis - beganMillis > delivery.roundTripMillis() + LATE_MILLIS;
+            signs.starts++;
+            signs.lateStarts += startedLate ? 1 : 0;
+        }
+        if (state == State.SLOW) {
+            signs.bytes += bytes;
+            signs.millis += now - measuredMillis;
+        }
         confirmedBytes = delivery.confirmedBytes();
-        measuredMillis = nowMillis;
-        boolean idle = delivery.state() == Delivery.State.DONE && !moreToCome;
-        owedBytes = idle ? 0 : Math.max(0, owedBytes - bytes);
-        longestOwedBytes -= bytes;
-        refused = delivery.state() == Delivery.State.REFUSED;
-        refusedMillis += refused ? millis : 0;
-        waitsForServer = hasUnoffered;
-        return bytes;
-    }
-
-    boolean isDone() {
-        return owedBytes == 0;
-    }
-
-    /** The time since the last reply began. */
-    long ageMillis(long nowMillis) {
-        return nowMillis - beganMillis;
-    }
-
-    /** Whether a reply needs the link or the CPU now. */
-    boolean isUnderWay() {
-        return !isDone() && !refused;
-    }
-
-    /**
-     * Whether the measuring can end, because these replies no longer show the load of the link and
-     * the CPU.
-     */
-    boolean isOver(long nowMillis) {
-        return isDone()
-                ? nowMillis - measuredMillis >= fastMillis
-                : refusedMillis >= REFUSED_MILLIS_MAX || nowMillis - beganMillis > timeoutMillis;
-    }
-
-    /** Whether the connection gets so many bytes fast, at its present rate. */
-    boolean isFastFor(long bytes) {
-        return bytesIn(fastMillis) >= bytes;
-    }
-
-    private long bytesIn(int millis) {
-        return (long)
-                (recentBytes * millis / Math.max(recentMillis, fastMillis / (FOLLOWERS_MAX + 1.0)));
-    }
-
-    /**
-     * The bytes of other replies for which this connection makes room. Negative if it takes room.
-     */
-    long room(long nowMillis) {
-        long spareBytes = bytesIn(fastMillis) - replyBytes;
-        if (refused) {
-            return 0;
+        measuredMillis = now;
+        arrivedBytes += bytes;
+        boolean wasOwed = owedBytes > 0;
+        boolean idle = delivery.state() == Delivery.State.DONE && output.bytes() == 0;
+        owedBytes = idle && !moreToCome ? 0 : Math.max(0, owedBytes - bytes);
+        boolean isYoung = ageMillis(now) <= FAST_MILLIS;
+        if (wasOwed && isYoung && (owedBytes == 0 || arrivedBytes >= replyBytes)) {
+            restart(now);
+            enter(State.FAST, replyBytes);
+        } else if (owedBytes > 0 && delivery.state() == Delivery.State.REFUSED) {
+            enter(State.REFUSED, 0);
+        } else if (owedBytes == 0 && !isYoung) {
+            end();
+        } else if (startedLate || (!isYoung && output.bytes() > 0 && !output.isBlocked())) {
+            // The client is not the cause. Cases: a full link, and TLS on a tenth of a core.
+            enter(isYoung ? State.NEW : State.SLOW, -replyBytes);
+        } else if (arrivedBytes == 0 && owedBytes > 0 && ageMillis(now) < RESEND_MILLIS) {
+            enter(State.NEW, -replyBytes);
+        } else if (!isYoung) {
+            enter(State.SLOW, -Math.min(replyBytes, arrivedBytes * SOON_MILLIS / ageMillis(now)));
+        } else if (state != State.FAST) {
+            enter(State.NEW, -Math.min(replyBytes, owedBytes));
         }
-        if (spareBytes >= 0) {
-            return Math.min(spareBytes, FOLLOWERS_MAX * replyBytes);
-        }
-        if (isDone()) {
-            return 0;
-        }
-        if (nowMillis - beganMillis < 2L * fastMillis) {
-            return spareBytes;
-        }
-        long lateBytes = Math.max(0, replyBytes - bytesIn(timeoutMillis / LATE_DIVISOR));
-        if (waitsForServer) {
-            return -lateBytes;
-        }
-        // The client may have a slow link of its own, so the reply takes only as much room as
-        // the client gets in a second.
-        return -Math.min(lateBytes, bytesIn(SECOND_MILLIS));
+    }
+
+    /** The time since the measured reply began. */
+    long ageMillis(long now) {
+        return now - beganMillis;
+    }
+
+    void end() {
+        owedBytes = 0;
+        enter(State.OVER, 0);
+    }
+
+    private void restart(long now) {
+        beganMillis = now;
+        measuredMillis = now;
+        arrivedBytes = 0;
+        startedLate = false;
+    }
+
+    private void enter(State next, long room) {
+        state = next;
+        roomBytes = room;
     }
 }

@@ -6,7 +6,6 @@ import zabra.peer.output.Backlog;
 import zabra.peer.output.EventBlock;
 import zabra.peer.output.ReplyFrames;
 import zabra.protocol.ErrorCode;
-import zabra.protocol.RequestHeader;
 
 /**
  * Puts the output of one connection in order, counts it, and decides when it is sent. Replies that
@@ -43,15 +42,6 @@ final class ReplySender {
     void reply(int xid, long zxid, ErrorCode error) {
         ReplyFrames.writeReply(lane.out, xid, zxid, error);
         countSent(0);
-    }
-
-    /**
-     * Writes a ping reply for a client whose pings wait behind a request. The reply has no zxid:
-     * that request may restore the client's watches, and a client that moves again restores them
-     * from the last zxid that it has seen.
-     */
-    void replyToUnreadPing() {
-        reply(RequestHeader.PING_XID, 0, ErrorCode.OK);
     }
 
     /** Moves what this connection wrote into the lane's buffer to its own output. */

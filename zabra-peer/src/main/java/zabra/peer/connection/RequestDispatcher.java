@@ -2,10 +2,10 @@ package zabra.peer.connection;
 
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
+import zabra.peer.exchange.RefusalReply;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.load.RequestClass;
-import zabra.peer.output.ReplyFrames;
 import zabra.peer.output.ReplyPieces;
 import zabra.peer.read.ReplySizes;
 import zabra.protocol.Effect;
@@ -24,8 +24,8 @@ import zabra.protocol.txn.RequestRecord;
  *
  * <p>Order: the lane answers or refuses a request only if the replica has no earlier one of this
  * connection. Otherwise a read follows these requests through the replica, and sees their result; a
- * read with much work waits for their replies instead. Pings and authentication may be answered
- * earlier. Lane thread only.
+ * read with much work waits for their replies instead. Authentication, and {@link Pings} after a
+ * wait, may be answered earlier. Lane thread only.
  */
 final class RequestDispatcher implements FrameInput.Owner {
     /** What a step decides about a request. */
@@ -51,6 +51,7 @@ final class RequestDispatcher implements FrameInput.Owner {
     final AdminGate admin;
     private final AccessGate access;
     private final ReadRounds.Ticket round;
+    private final Pings pings;
 
     /** Stays while requests are in flight, so that each request releases what it has reserved. */
     private long largeThresholdBytes;
@@ -63,6 +64,7 @@ final class RequestDispatcher implements FrameInput.Owner {
         this.login = connection.login;
         this.flow = connection.flow();
         this.sender = connection.sender;
+        this.pings = connection.pings;
         this.admission = connection.admission;
         this.admin = new AdminGate(connection, scheduler);
         this.access = new AccessGate(connection, scheduler);
@@ -107,7 +109,8 @@ final class RequestDispatcher implements FrameInput.Owner {
             connection.disconnect(Limit.REQUEST_SIZE);
             return false;
         }
-        // A large request must not hold memory while it waits for a rate. That of an administrator
+        // A large request must not reserve memory while it waits for a rate. That of an
+        // administrator
         // may be the change of the limits, so its path decides later.
         long millis = login.isEnough() ? admission.delayMillis(null) : 0;
         if (millis > 0 && !admin.isAdministrator()) {
@@ -234,10 +237,15 @@ final class RequestDispatcher implements FrameInput.Owner {
 
     /** Answers the request that is being checked with an error, when it is the oldest one. */
     Verdict refuse(int xid, ErrorCode error) {
+        return refuse(xid, error, 0);
+    }
+
+    /** The same. In a multi, the part with this index gets the error. */
+    Verdict refuse(int xid, ErrorCode error, int part) {
         if (!mayAnswerNow()) {
             return Verdict.WAIT;
         }
-        ReplyFrames.writeReply(lane.out, xid, context.replica.lastZxid(), error);
+        RefusalReply.write(lane.out, xid, context.replica.lastZxid(), error, lane.request, part);
         account(0);
         admin.replied();
         return Verdict.ANSWERED;
@@ -326,7 +334,14 @@ final class RequestDispatcher implements FrameInput.Owner {
             return;
         }
         switch (route) {
-            case PING -> ping();
+            case PING -> {
+                lane.lockForRead();
+                if (flow.inFlight() == 0 || pings.mayPass()) {
+                    pings.answer();
+                } else if (isOpen()) {
+                    order(accept(RequestHeader.PING_XID, op, in, 0));
+                }
+            }
             case AUTH -> loginAnswered(login.auth(xid, in));
             case SASL -> loginAnswered(login.sasl(xid, in));
             case ORDERED, READ -> {
@@ -352,18 +367,6 @@ final class RequestDispatcher implements FrameInput.Owner {
                     connection.close(CloseReason.LAST_REPLY);
                 }
             }
-        }
-    }
-
-    /**
-     * The answer may overtake requests in the replica, but not the events of applied transactions:
-     * clients use the zxid of any reply as the last one that they have seen, and restore their
-     * watches from there.
-     */
-    private void ping() {
-        lane.lockForRead();
-        if (isOpen()) {
-            sender.reply(RequestHeader.PING_XID, context.replica.lastZxid(), ErrorCode.OK);
         }
     }
 
@@ -469,12 +472,14 @@ final class RequestDispatcher implements FrameInput.Owner {
             context.releaseLarge(requestBytes);
         }
         handle.limits().completed();
+        pings.answered();
         if (flow.completed(requestBytes)) {
             connection.resumeSoon();
         }
     }
 
-    private void countReceived(OpCode op, int xid) {
+    void countReceived(OpCode op, int xid) {
+        pings.taken(op);
         connection.stats().onReceived();
         connection.stats().onRequest(op, xid);
         lane.stats.countOperation(op);

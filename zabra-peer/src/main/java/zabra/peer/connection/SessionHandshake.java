@@ -59,6 +59,7 @@ final class SessionHandshake {
             return;
         }
         newSession = request.sessionId() == 0;
+        connection.pings.connects(newSession ? 0 : request.lastZxidSeen());
         if (!context.admit(request)) {
             connection.close(CloseReason.ABORTED);
             return;

@@ -62,7 +62,7 @@ public final class SlowClients implements Mailbox.SlowClientCheck {
                 disconnect(connection, Limit.STALLED_READER);
             }
         } else if (flow.awaitsMemory()
-                || flow.isDelayedUnread()
+                || flow.isDelayed()
                 || output.isBlocked()
                 || output.hasBacklog()) {
             // Output that is blocked but has moved lately counts as an answer.

@@ -12,13 +12,13 @@ public enum WaitReason {
     /** The other connections of the lane have their turn. */
     TURN(Turn.class, Stops.PASS),
     /** The client is over a limit of its tenant. */
-    TENANT_LIMIT(Admission.class, Stops.REQUEST),
+    TENANT_LIMIT(Admission.class, Stops.ALL_BUT_PINGS),
     /** The server makes a report for an administrator. */
     REPORT(AdminGate.class, Stops.REQUEST),
     /** A linearizable read needs the answer to a sync. */
     READ_ROUND(ReadRounds.class, Stops.REQUEST),
     /** The long replies of other connections need the link or the CPU. */
-    LONG_REPLIES(LongReplies.class, Stops.REQUEST),
+    LONG_REPLIES(LongReplies.class, Stops.ALL_BUT_PINGS),
     /** The lane must answer the next request itself, and the replica has earlier ones. */
     EARLIER_REQUESTS(FlowControl.class, Stops.REQUEST),
     /** The connection has too many requests in flight, or their replies may be too large. */
@@ -39,6 +39,8 @@ public enum WaitReason {
         INPUT,
         /** The same, while the server delays one request. It keeps the session alive meanwhile. */
         REQUEST,
+        /** The same, but the server reads on, and answers the pings behind that request. */
+        ALL_BUT_PINGS,
         /** Nothing is sent. */
         OUTPUT
     }

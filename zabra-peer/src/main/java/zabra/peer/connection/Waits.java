@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 
 /** The reasons for which one connection waits, as a set of bits. Lane thread only. */
 final class Waits {
-    private static final int DELAYING = bitsOf(WaitReason.Stops.REQUEST);
+    private static final int PINGS_PASS = bitsOf(WaitReason.Stops.ALL_BUT_PINGS);
+    private static final int DELAYING = PINGS_PASS | bitsOf(WaitReason.Stops.REQUEST);
     private static final int STOPPING_INPUT = DELAYING | bitsOf(WaitReason.Stops.INPUT);
 
     private int bits;
@@ -33,9 +34,14 @@ final class Waits {
         return (bits & STOPPING_INPUT) != 0;
     }
 
-    /** Whether a request waits for the server, and the client's pings wait behind it. */
+    /** Whether a request waits for the server. */
     boolean delaysRequest() {
         return (bits & DELAYING) != 0;
+    }
+
+    /** Whether the pings behind that request are answered. */
+    boolean letsPingsPass() {
+        return (bits & PINGS_PASS) != 0;
     }
 
     /** These reasons, and those with the given bits. */

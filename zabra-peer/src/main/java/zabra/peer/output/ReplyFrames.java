@@ -2,6 +2,7 @@ package zabra.peer.output;
 
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.MultiHeader;
 import zabra.protocol.ReplyHeader;
 
 /** Encodes frames that consist of a few values. */
@@ -13,6 +14,12 @@ public final class ReplyFrames {
         int frame = out.beginFrame();
         ReplyHeader.write(out, xid, zxid, error.code());
         out.endFrame(frame);
+    }
+
+    /** The result of one part of a multi that has failed. */
+    public static void writeFailedPart(JuteWriter out, int code) {
+        new MultiHeader(-1, false, code).write(out);
+        out.writeInt(code);
     }
 
     /** The answer to a SASL token: another token, which may be null. */

@@ -90,6 +90,8 @@ final class ClientRequests {
                 || mode == ServingMode.LEAVING
                 || request.connection().isAborted()) {
             applier.add(request.refused(ErrorCode.SESSIONMOVED));
+        } else if (route == Route.PING) {
+            applier.add(request.refused(ErrorCode.OK));
         } else if (request.connection().isReplaced()
                 && route == Route.ORDERED
                 && request.op() != OpCode.SYNC) {

@@ -1,6 +1,7 @@
 package zabra.peer.replica;
 
 import zabra.peer.exchange.OutputBatch;
+import zabra.peer.output.ReplyFrames;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
@@ -40,9 +41,7 @@ final class ReplyWriter {
         boolean failed = multi.isFailed();
         for (Txn part : multi.parts()) {
             if (failed) {
-                int code = part instanceof Txn.Failed(int error) ? error : 0;
-                new MultiHeader(-1, false, code).write(out);
-                out.writeInt(code);
+                ReplyFrames.writeFailedPart(out, part instanceof Txn.Failed(int error) ? error : 0);
             } else {
                 new MultiHeader(resultType(part), false, 0).write(out);
                 writeResult(out, part);

@@ -6,10 +6,12 @@ import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.Mailbox;
 import zabra.peer.exchange.OutputBatch;
+import zabra.peer.exchange.RefusalReply;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.limits.Account;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.load.RequestClass;
 import zabra.peer.output.ReplyFrames;
 import zabra.peer.output.SharedPieces;
 import zabra.peer.port.PeerEvents;
@@ -119,7 +121,12 @@ final class Responder {
             }
         } else {
             audit.answered(request, txn);
-            replies.write(out, request.xid(), tree.lastZxid(), txn);
+            if (txn instanceof Txn.Failed(int error)
+                    && RefusalReply.hasParts(request.op(), ErrorCode.of(error))) {
+                writeRefusal(out, request, ErrorCode.of(error));
+            } else {
+                replies.write(out, request.xid(), tree.lastZxid(), txn);
+            }
         }
         complete(
                 request,
@@ -153,7 +160,7 @@ final class Responder {
         }
         if (refusal != null) {
             audit.answered(request, null);
-            ReplyFrames.writeReply(batch.frames, request.xid(), tree.lastZxid(), refusal);
+            writeRefusal(batch.frames, request, refusal);
             if (request.op() == OpCode.CLOSE_SESSION) {
                 complete(request, OutputBatch.Kind.CLOSE);
                 return;
@@ -168,6 +175,15 @@ final class Responder {
         stats.answered(request.op(), false, nowMicros - request.receivedMicros());
         if (refusal == null) {
             slow.answered(request, null, 0, nowMicros, wallMillis);
+        }
+    }
+
+    private void writeRefusal(JuteWriter out, ClientRequest request, ErrorCode error) {
+        if (RefusalReply.hasParts(request.op(), error)) {
+            RequestClass multi = RequestClass.of(request.op(), request.body().bytes());
+            RefusalReply.write(out, request.xid(), tree.lastZxid(), error, multi, 0);
+        } else {
+            ReplyFrames.writeReply(out, request.xid(), tree.lastZxid(), error);
         }
     }
 

@@ -194,8 +194,11 @@ public final class ClientLimits {
      * Charges a request that was answered or passed on.
      *
      * @param inFlight the connection's requests in the replica, including this one
+     * @param early whether the request has not waited for its rates. It then adds nothing to a
+     *     debt, which would otherwise grow without a bound
      */
-    public void charge(RequestClass request, long replyBytes, int inFlight, long nowMillis) {
+    public void charge(
+            RequestClass request, long replyBytes, int inFlight, boolean early, long nowMillis) {
         for (LimitShare share : shares) {
             int requests = share.requestsOf(request);
             if (requests > 0) {
@@ -203,6 +206,7 @@ public final class ClientLimits {
                         requests,
                         request.bytesIn(share.limit.subtree)
                                 + replyBytes * requests / request.requests(),
+                        early,
                         nowMillis);
                 chargeEphemerals(share, share.ephemeralsOf(request), inFlight);
             }

@@ -22,7 +22,7 @@ final class LimitShare {
         rule = limit.rule();
         allowance = rule.perSession() ? new Allowance(rule, nowMillis) : limit.shared;
         // A new connection must not pass those that wait.
-        charge(0, 0, nowMillis);
+        charge(0, 0, false, nowMillis);
     }
 
     boolean limits(Resource resource) {
@@ -47,17 +47,19 @@ final class LimitShare {
         return notBeforeMillis;
     }
 
-    void charge(int requests, long bytes, long nowMillis) {
+    void charge(int requests, long bytes, boolean early, long nowMillis) {
+        boolean keepsDebt = rule.enforced() && !early;
         long paid =
                 Math.max(
-                        take(allowance.requests, Resource.REQUESTS, requests, nowMillis),
-                        take(allowance.bytes, Resource.BYTES, bytes, nowMillis));
+                        take(allowance.requests, Resource.REQUESTS, requests, keepsDebt, nowMillis),
+                        take(allowance.bytes, Resource.BYTES, bytes, keepsDebt, nowMillis));
         charged |= requests > 0;
         notBeforeMillis = rule.enforced() ? paid : nowMillis;
     }
 
-    private long take(RateBucket bucket, Resource resource, long amount, long nowMillis) {
-        long paid = bucket == null ? nowMillis : bucket.take(amount, nowMillis, rule.enforced());
+    private long take(
+            RateBucket bucket, Resource resource, long amount, boolean keepsDebt, long nowMillis) {
+        long paid = bucket == null ? nowMillis : bucket.take(amount, nowMillis, keepsDebt);
         if (paid > nowMillis && amount > 0) {
             limit.exceeded().add(resource, 1);
         }

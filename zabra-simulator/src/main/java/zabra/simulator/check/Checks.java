@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.replica.ReplicaOptions;
+import zabra.protocol.JuteReader;
+import zabra.protocol.ReplyHeader;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
@@ -361,6 +363,15 @@ public final class Checks {
 
     public void configured(ReplicaOptions options) {
         all.forEach(check -> check.configured(options));
+    }
+
+    /** See {@link RefusedMultis#errorOf}. */
+    public int errorOf(Operation operation, ReplyHeader header, JuteReader body, long earlierZxid) {
+        return RefusedMultis.errorOf(
+                operation,
+                header,
+                body,
+                header.zxid() > earlierZxid ? history().txn(header.zxid()) : null);
     }
 
     /** Whether the refusal of this write is a committed transaction. */

@@ -15,6 +15,7 @@ import zabra.simulator.world.Dice;
  * @param stopsReading whether it sometimes reads nothing for a while
  * @param setsLimits whether it changes the limits of tenants
  * @param setsRules whether it changes the access rules
+ * @param pingsWhileWaiting whether it pings while a request is open. The C client does not
  */
 record Habits(
         Xids xids,
@@ -25,9 +26,10 @@ record Habits(
         int burstMax,
         boolean stopsReading,
         boolean setsLimits,
-        boolean setsRules) {
+        boolean setsRules,
+        boolean pingsWhileWaiting) {
     static final Habits PLAIN =
-            new Habits(Xids.RISING, false, false, false, false, 1, false, false, false);
+            new Habits(Xids.RISING, false, false, false, false, 1, false, false, false, true);
 
     static Habits draw(Dice dice) {
         List<Xids> others = List.of(Xids.RESTARTING, Xids.RESTARTING, Xids.ZERO, Xids.NEGATIVE);
@@ -40,6 +42,7 @@ record Habits(
                 dice.pick(List.of(1, 1, 4, 16, 100)),
                 dice.oneIn(4),
                 dice.oneIn(10),
-                dice.oneIn(12));
+                dice.oneIn(12),
+                !dice.oneIn(4));
     }
 }

@@ -14,6 +14,7 @@ import zabra.simulator.check.Checks;
 import zabra.simulator.check.Connection;
 import zabra.simulator.check.Operation;
 import zabra.simulator.check.Violation;
+import zabra.simulator.world.Frames;
 import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
@@ -46,6 +47,7 @@ final class Link implements Network.Receiver {
     private final Socket socket;
     private final Connection connection;
     private final Owner owner;
+    private final boolean pingsWhileWaiting;
     private final Frames frames = new Frames();
     private final JuteWriter out = new JuteWriter();
     private final ArrayDeque<Sent> outstanding = new ArrayDeque<>();
@@ -56,6 +58,9 @@ final class Link implements Network.Receiver {
     private int requests;
     private long heardMicros;
 
+    /** The zxid of the last reply to a request. */
+    private long answeredZxid;
+
     /** When the client last began to read again; the largest value while it reads nothing. */
     private long readsSinceMicros = Long.MIN_VALUE;
 
@@ -65,13 +70,15 @@ final class Link implements Network.Receiver {
             Incarnation life,
             Socket socket,
             Connection connection,
-            Owner owner) {
+            Owner owner,
+            boolean pingsWhileWaiting) {
         this.world = world;
         this.checks = checks;
         this.life = life;
         this.socket = socket;
         this.connection = connection;
         this.owner = owner;
+        this.pingsWhileWaiting = pingsWhileWaiting;
         this.heardMicros = now();
     }
 
@@ -158,7 +165,7 @@ final class Link implements Network.Receiver {
                         fail("hears nothing");
                         return;
                     }
-                    if (accepted) {
+                    if (accepted && (pingsWhileWaiting || outstanding.isEmpty())) {
                         out.endFrame(begin(RequestHeader.PING_XID, OpCode.PING));
                         pings.add(now());
                         flush();
@@ -255,10 +262,7 @@ final class Link implements Network.Receiver {
 
     private void pinged(ReplyHeader header, JuteReader in) {
         requireEmpty(OpCode.PING, header, in);
-        // While a request waits for a limit, the server sends replies without a ping or a zxid.
-        if (header.zxid() != 0 || outstanding.isEmpty()) {
-            heard(header);
-        }
+        heard(header);
         if (outstanding.isEmpty() && !pings.isEmpty()) {
             checks.answered(connection, pings.remove());
         }
@@ -288,7 +292,8 @@ final class Link implements Network.Receiver {
                     connection + " got " + header + " to " + (sent == null ? "nothing" : sent));
         }
         Operation operation = sent.operation;
-        operation.answered(header.zxid(), header.error(), in);
+        operation.answered(header.zxid(), checks.errorOf(operation, header, in, answeredZxid), in);
+        answeredZxid = header.zxid();
         world.trace().line(life.name(), 31 * header.zxid() + header.error(), operation::toString);
         while (!pings.isEmpty() && pings.element() < sent.micros) {
             pings.remove();

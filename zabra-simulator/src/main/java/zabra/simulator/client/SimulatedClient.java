@@ -272,7 +272,15 @@ public final class SimulatedClient {
                         : timeoutMillis;
         long nowMicros = world.time().nowMicros();
         var connection = new Connection(socket.remoteHost(), session, asked, lastZxid, nowMicros);
-        link = new Link(world, checks, life, socket, connection, new Replies());
+        link =
+                new Link(
+                        world,
+                        checks,
+                        life,
+                        socket,
+                        connection,
+                        new Replies(),
+                        habits.pingsWhileWaiting());
         link.connect(
                 new ConnectRequest(
                         0, lastZxid, asked, sessionId(), password, true, acceptsReadOnly));

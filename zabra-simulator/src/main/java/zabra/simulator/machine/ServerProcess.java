@@ -294,7 +294,9 @@ final class ServerProcess {
     private SimulatedTransport accept(Socket socket) {
         SimulatedLane lane = lanes.get(clients.size() % lanes.size());
         boolean congested = machine.options().memory() == MachineOptions.Memory.SHORT;
-        SimulatedTransport client = new SimulatedTransport(socket, lane, dice, congested);
+        SimulatedTransport client =
+                new SimulatedTransport(
+                        socket, lane, dice, congested, new OnlyAskedReplies(checks.counts()));
         processor.thread(ServerThread.ACCEPT).run(() -> client.open(tampering));
         clients.add(client);
         return client;

@@ -7,6 +7,7 @@ import zabra.peer.connection.ClientConnection;
 import zabra.peer.port.Delivery;
 import zabra.peer.port.Transport;
 import zabra.protocol.JuteWriter;
+import zabra.simulator.check.Violation;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
@@ -24,6 +25,7 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     private final SimulatedThread thread;
     private final Dice dice;
     private final boolean congested;
+    private final OnlyAskedReplies rule;
 
     /** The kernel takes no more output while so many bytes are under way. */
     private final int bufferBytes;
@@ -54,12 +56,18 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     /**
      * @param congested whether the socket often takes only a part of the output
      */
-    SimulatedTransport(Socket socket, SimulatedLane lane, Dice dice, boolean congested) {
+    SimulatedTransport(
+            Socket socket,
+            SimulatedLane lane,
+            Dice dice,
+            boolean congested,
+            OnlyAskedReplies rule) {
         this.socket = socket;
         this.lane = lane;
         this.thread = lane.thread();
         this.dice = dice;
         this.congested = congested;
+        this.rule = rule;
         this.bufferBytes = congested && dice.oneIn(2) ? dice.between(256, 4096) : BUFFER_BYTES;
     }
 
@@ -84,6 +92,7 @@ final class SimulatedTransport implements Transport, Network.Receiver {
 
     @Override
     public void bytes(byte[] bytes) {
+        rule.received(bytes);
         unread.add(bytes);
         thread.run(read);
     }
@@ -170,6 +179,16 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     @Override
     public void send(byte[] bytes, int offset, int length) {
         queued.writeBytes(bytes, offset, length);
+        try {
+            rule.sent(Arrays.copyOfRange(bytes, offset, offset + length), socket.connection());
+        } catch (Violation violation) {
+            // The connection would catch the exception here.
+            thread.after(
+                    0,
+                    () -> {
+                        throw violation;
+                    });
+        }
     }
 
     @Override
@@ -237,7 +256,8 @@ final class SimulatedTransport implements Transport, Network.Receiver {
         return Optional.of(
                 new Delivery(
                         sentBytes - underWay,
-                        underWay > 0 ? Delivery.State.UNDER_WAY : Delivery.State.DONE));
+                        underWay > 0 ? Delivery.State.UNDER_WAY : Delivery.State.DONE,
+                        0));
     }
 
     @Override

@@ -440,7 +440,7 @@ public final class GreedyClient {
         int lastXid = 0;
         for (int answered = 0; answered < count; ) {
             Frame frame = client.read();
-            if (frame.isEvent() || frame.isUnaskedPingReply()) {
+            if (frame.isEvent()) {
                 continue;
             }
             if (answered++ > 0 && frame.xid() != lastXid + 1) {

@@ -1,7 +1,6 @@
 package zabra.interop.wire;
 
 import zabra.protocol.JuteReader;
-import zabra.protocol.RequestHeader;
 
 /** A frame a server sent after the handshake: its header and the bytes after it. */
 public record Frame(int xid, long zxid, int err, byte[] body) {
@@ -20,11 +19,6 @@ public record Frame(int xid, long zxid, int err, byte[] body) {
 
     public boolean isEvent() {
         return xid == EVENT_XID;
-    }
-
-    /** Whether this is a ping reply that Zabra sends by itself while a request waits. */
-    public boolean isUnaskedPingReply() {
-        return xid == RequestHeader.PING_XID && zxid == 0;
     }
 
     /** Reads the body. */

@@ -153,7 +153,7 @@ public final class RawClient implements AutoCloseable {
                 events.add(frame);
             } else if (frame.xid() == xid) {
                 return frame;
-            } else if (!frame.isUnaskedPingReply()) {
+            } else {
                 throw new IOException("expected xid " + xid + ", came " + frame.xid());
             }
         }

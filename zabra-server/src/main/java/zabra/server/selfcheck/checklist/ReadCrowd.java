@@ -3,6 +3,7 @@ package zabra.server.selfcheck.checklist;
 import java.util.Optional;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
+import zabra.peer.connection.CrowdRecord;
 import zabra.peer.connection.LongReplyQueue;
 
 /** Tells the operator that long replies have waited. */
@@ -16,10 +17,10 @@ final class ReadCrowd {
     private ReadCrowd() {}
 
     static Optional<Finding> finding(LongReplyQueue queue) {
-        return queue.lastCrowd().map(crowd -> finding(crowd, queue.size()));
+        return queue.crowds().last().map(crowd -> finding(crowd, queue.size()));
     }
 
-    static Finding finding(LongReplyQueue.Crowd crowd, int waiting) {
+    static Finding finding(CrowdRecord.Crowd crowd, int waiting) {
         Finding found =
                 FindingKind.SERVER_READ_CROWD.found(
                         "Many clients read long replies at once, so the server answers them in a queue. Reads that have waited for more than a second: %d, for at most %s. Clients that have left meanwhile: %d. Reads that wait now: %d."

@@ -1,4 +1,4 @@
-package zabra.simulator.client;
+package zabra.simulator.world;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -6,11 +6,11 @@ import java.util.List;
 import zabra.protocol.JuteReader;
 
 /** Cuts a stream of length-prefixed frames, which comes in any pieces. */
-final class Frames {
+public final class Frames {
     private byte[] held = new byte[0];
 
     /** The frames that are complete now, without their lengths. */
-    List<JuteReader> take(byte[] bytes) {
+    public List<JuteReader> take(byte[] bytes) {
         byte[] all = Arrays.copyOf(held, held.length + bytes.length);
         System.arraycopy(bytes, 0, all, held.length, bytes.length);
         List<JuteReader> frames = new ArrayList<>();
