@@ -1,5 +1,8 @@
 """A crowd of ZooKeeper's C clients. They send no ping while a request is open."""
 
+# The older modules of this package have no types.
+# mypy: allow-untyped-calls
+
 import ctypes
 import ctypes.util
 import functools

@@ -1,5 +1,8 @@
 """Servers behind a slow link, and clients that read a large znode over it."""
 
+# The older modules of this package have no types.
+# mypy: allow-untyped-calls
+
 import asyncio
 import contextlib
 import os

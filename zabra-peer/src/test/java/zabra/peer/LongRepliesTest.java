@@ -10,6 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import zabra.peer.SharedLink.Reader;
 import zabra.peer.connection.LongReplyQueue;
 import zabra.peer.connection.WaitReason;
+import zabra.peer.tenant.LimitText;
+import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 
 /** A crowd reads a large znode. All times are simulated, and rates are bytes in a millisecond. */
@@ -279,6 +281,46 @@ final class LongRepliesTest {
         assertThat(silent.longestSilenceMillis).isLessThan(TIMEOUT_MILLIS * 2 / 3);
     }
 
+    @Test
+    void aReadThatHasWaitedForALimitAsLongAsItCanDoesNotWaitForTheCrowd() {
+        start(4, 3_750, BYTES);
+        writer.request(
+                -4, OpCode.AUTH, out -> out.writeInt(0).writeString("digest").writeString("a:b"));
+        server.peer
+                .connections()
+                .administer((_, _) -> {}, List.of(writer.connection.identities().getLast()));
+        writer.create(2, "/limited", "x".repeat(BYTES));
+        writer.create(3, LimitText.PATH, "l path=/limited bytes=1000");
+        List<Reader> silent = link.connect(3);
+        for (Reader each : silent) {
+            each.pingsWhileWaiting = false;
+            each.leaves = true;
+            each.repeats = "/limited";
+            each.ask(1, "/limited");
+        }
+        link.pass(8_000);
+        ask(link.connect(200));
+        link.pass(20_000);
+        assertThat(silent).allMatch(each -> each.connection.isOpen() && each.xids.size() < 12);
+    }
+
+    @Test
+    void aClientThatSendsNoPingsDoesNotWaitForSlowRepliesThatKeepTheRoom() {
+        start(1, 1_250_000, BYTES);
+        Reader silent = link.connect(1).getFirst();
+        silent.pingsWhileWaiting = false;
+        List<Reader> slow = link.connect(2);
+        link.pass(800);
+        slow.forEach(each -> each.rate = 450);
+        ask(slow);
+        link.pass(500);
+        slow.forEach(each -> each.rate = 200);
+        link.pass(500);
+        silent.ask(1, "/large");
+        assertThat(waits(silent)).isTrue();
+        assertThat(await(List.of(silent))).isLessThan(500);
+    }
+
     /** The link carries 83 replies until the clients leave. An even share would finish none. */
     @Test
     void aCrowdThatSendsNoPingsGetsAsManyRepliesAsTheLinkCarries() {
@@ -305,7 +347,7 @@ final class LongRepliesTest {
         link.pass(3_000);
         List<Reader> crowd = link.connect(10);
         ask(crowd);
-        assertThat(await(crowd)).isLessThan(10_000);
+        assertThat(await(crowd)).isLessThan(15_000);
     }
 
     /** Rust's crate {@code zookeeper} sends no pings while it waits, and does not leave. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.PeerHarness.Client;
 import zabra.peer.limits.MemoryKind;
@@ -229,11 +230,31 @@ final class TenantLimitsTest {
         runIntoDebt();
         for (int xid = 2; xid <= 4; xid++) {
             ann.setData(xid, "/a", "y".repeat(bytes));
-        }
-        for (int xid = 2; xid <= 4; xid++) {
             pass(14_900);
             assertThat(ann.xids()).isEmpty();
             pass(100);
+            assertThat(ann.xids()).containsExactly(xid);
+        }
+    }
+
+    @Test
+    void theWaitingRequestsOfAFrozenClientDoNotKeepItsSession() {
+        limit("l path=/a requests=1");
+        read(ann, "/a", 600);
+        pass(56_000);
+        assertThat(replies(ann)).hasSize(600);
+        assertThat(ann.transport.closed).isTrue();
+    }
+
+    /** Zabra's client allows 1.8 s for such a request. */
+    @Test
+    void aClientWhosePingsTheServerCannotSeeGetsRepliesInTime() {
+        runIntoDebt();
+        for (int xid = 1; xid <= 50; xid++) {
+            ann.setData(xid, "/a", "y".repeat(50_000));
+        }
+        for (int xid = 1; xid <= 5; xid++) {
+            pass(1_300);
             assertThat(ann.xids()).containsExactly(xid);
         }
     }
@@ -306,14 +327,32 @@ final class TenantLimitsTest {
                 .containsExactly(new ReplyHeader(RequestHeader.PING_XID, seen, 0));
     }
 
-    @Test
-    void aPingDoesNotPassTheEndOfItsSession() {
+    @ParameterizedTest
+    @EnumSource(names = {"AUTH", "CLOSE_SESSION"})
+    void aPingAlsoPassesALoginOrACloseThatWaits(OpCode op) {
         runIntoDebt();
         read(ann, "/a", 1);
-        ann.request(2, OpCode.CLOSE_SESSION, _ -> {});
+        ann.request(2, op, _ -> {});
         pass(200);
         ping(ann);
-        assertThat(ann.xids()).isEmpty();
+        assertThat(ann.xids()).containsExactly(RequestHeader.PING_XID);
+    }
+
+    @Test
+    void theUploadOfALargeRequestIsNoWait() {
+        runIntoDebt();
+        byte[] write =
+                PeerHarness.frame(
+                        2,
+                        OpCode.SET_DATA,
+                        out -> out.writeString("/a").writeBuffer(new byte[500_000]).writeInt(-1));
+        ann.send(Arrays.copyOfRange(write, 0, 1_000));
+        pass(200);
+        ann.send(Arrays.copyOfRange(write, 1_000, write.length));
+        ping(ann);
+        limit("");
+        pass(300);
+        assertThat(ann.xids()).containsExactly(2, RequestHeader.PING_XID);
     }
 
     @Test

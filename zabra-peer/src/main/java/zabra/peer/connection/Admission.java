@@ -21,6 +21,11 @@ final class Admission {
     /** A waiting request notices a change of the limits after this time. */
     private static final int DELAY_MILLIS_MAX = 250;
 
+    // Zabra's client leaves after a second without an answer, and a millisecond more for each 64
+    // bytes of its request.
+    private static final int UNSEEN_MILLIS = 500;
+    private static final int UNSEEN_BYTES_PER_MILLI = 64;
+
     private final ClientConnection connection;
     private final ClientLimits limits;
     private final Lane scheduler;
@@ -124,7 +129,7 @@ final class Admission {
         if (exempt) {
             return Verdict.PASS;
         }
-        long millis = op == OpCode.PING ? 0 : delayMillis(request);
+        long millis = op == OpCode.PING ? 0 : delayMillis(request, request.bytes());
         if (millis > 0) {
             delay(millis);
             return Verdict.WAIT;
@@ -159,22 +164,39 @@ final class Admission {
     }
 
     /**
-     * How long the rates make a request wait. May take the tree lock.
-     *
-     * <p>The wait ends when the server has taken no frame of the client for half of its session
-     * timeout. Some clients send no pings while they wait, and leave after two thirds.
+     * How long a request must wait for its rates. May take the tree lock.
      *
      * @param request null for one that is not read yet
+     * @param bytes its length
      */
-    long delayMillis(RequestClass request) {
+    long delayMillis(RequestClass request, int bytes) {
         refresh();
         long millis = limits.delayMillis(request, lane.nowMillis());
         if (millis == 0) {
             return 0;
         }
-        long patience = connection.session().timeoutMillis() / 2 - connection.pings.silentMillis();
+        long patience = patienceMillis(bytes);
         early = patience <= 0;
         return Math.clamp(patience, 0, millis);
+    }
+
+    /** How much longer a request may wait unless the server finds a ping. */
+    private long patienceMillis(int bytes) {
+        int timeout = connection.session().timeoutMillis();
+        long silent = connection.pings.silentMillis();
+        if (!connection.input.hasRoom(true)) {
+            // The server cannot see the client's pings.
+            return Math.min(timeout / 4, UNSEEN_MILLIS + bytes / UNSEEN_BYTES_PER_MILLI) - silent;
+        }
+        // A client without pings leaves after two thirds of its timeout. Each request that runs
+        // renews the session, so all requests of a frozen client must run soon.
+        long sentNothing = lane.nowMillis() - connection.pings.cameMillis();
+        return Math.min(timeout / 2 - silent, timeout * 3L / 4 - sentNothing);
+    }
+
+    /** Whether the request that was checked last has waited as long as its client can. */
+    boolean isEarly() {
+        return early;
     }
 
     /** Pauses the connection for at most this long. */

@@ -276,8 +276,8 @@ public final class ClientConnection implements ClientHandle.Connection {
     /**
      * Renews the session while a frame of the client waits, or may wait in the socket.
      *
-     * @param answered whether the client gets output. That touches the session only if the server
-     *     would not see a ping. Otherwise the session is extended
+     * @param answered whether the client gets output. Output touches the session, unless the server
+     *     answers the client's pings. All other cases only extend the session
      */
     void renewIfPaused(boolean answered) {
         if (!flow.isPaused() || !hasSession() || (flow.isReading() && input.isEmpty())) {

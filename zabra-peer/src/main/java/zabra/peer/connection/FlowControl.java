@@ -71,8 +71,8 @@ public final class FlowControl {
     }
 
     /**
-     * Whether the socket is not read at present. Any thread may ask; the answer may be slightly
-     * old.
+     * Whether the frames of the client wait at present. Any thread may ask; the answer may be
+     * slightly old.
      */
     public boolean isPaused() {
         return mode != Input.PROCESSED;

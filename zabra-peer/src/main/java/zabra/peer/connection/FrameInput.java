@@ -1,6 +1,5 @@
 package zabra.peer.connection;
 
-import java.util.function.IntPredicate;
 import zabra.peer.limits.Account;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
@@ -95,11 +94,20 @@ final class FrameInput {
      * half of the memory for input, so that other connections keep the other half.
      */
     boolean hasRoom(boolean searchesPings) {
-        if (kept.length() <= MemoryLimits.SMALL_BYTES) {
+        long bytes = receivedBytes - consumedBytes;
+        if (bytes <= MemoryLimits.SMALL_BYTES) {
             return !lane.memory.input.isReached();
         }
         Account all = lane.memory.budget.of(MemoryKind.INPUT);
-        return searchesPings && kept.length() <= READ_AHEAD_BYTES && all.used() < all.max() / 2;
+        return searchesPings && bytes <= READ_AHEAD_BYTES && all.used() < all.max() / 2;
+    }
+
+    /** Whether the first kept frame has arrived completely. */
+    boolean hasWholeFrame() {
+        int bytes = kept.length() - Integer.BYTES;
+        return bytes >= 0
+                && new JuteReader().wrap(kept.array(), kept.start(), Integer.BYTES).readInt()
+                        <= bytes;
     }
 
     /** Whether frames are being passed on at this moment. */
@@ -155,13 +163,11 @@ final class FrameInput {
     }
 
     /**
-     * Removes the pings from the kept frames, and returns their number. The search ends at the
-     * first frame that a ping must not pass.
+     * Removes the new pings behind the first kept frame, and returns their number.
      *
-     * @param remove false to leave the pings that have come so far in their places, for good
-     * @param mayPass says by its operation code whether a ping may pass a frame
+     * @param remove false to leave these pings in their places, for good
      */
-    int removePings(boolean remove, IntPredicate mayPass) {
+    int removePings(boolean remove) {
         byte[] bytes = kept.array();
         int end = kept.start() + kept.length();
         int from = end - Math.min(unsearchedBytes, kept.length());
@@ -176,15 +182,12 @@ final class FrameInput {
             in.readInt();
             int code = in.readInt();
             int size = Integer.BYTES + length;
-            // The first frame waits for a reason, also if it is a ping.
             if (remove && code == OpCode.PING.code() && from > kept.start()) {
                 pings++;
                 lane.stats.countReceived(length);
-            } else if (code == OpCode.PING.code() || mayPass.test(code)) {
+            } else {
                 move(bytes, from, to, size);
                 to += size;
-            } else {
-                break;
             }
             from += size;
         }

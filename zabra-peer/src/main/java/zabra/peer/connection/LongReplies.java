@@ -6,14 +6,11 @@ import java.util.Set;
 
 /**
  * One lane's part of the {@link LongReplyQueue}. It pauses the connections whose reads wait, and
- * measures the long replies that are under way. Its timer runs only while there are such
- * connections. Lane thread only.
+ * measures the long replies that are under way. Lane thread only.
  */
 final class LongReplies {
-    /** The pause between two measurements while reads wait, and while none waits. */
-    private static final int URGENT_MILLIS = 5;
-
-    private static final int CALM_MILLIS = 25;
+    /** The pause between two measurements. */
+    private static final int PAUSE_MILLIS = 5;
 
     /** So many measurements add a millisecond to the pause, because each is a system call. */
     private static final int MEASUREMENTS_PER_MILLI = 8;
@@ -28,9 +25,6 @@ final class LongReplies {
 
         /** Null unless the connection waits. */
         private LongReplyQueue.Entry entry;
-
-        /** When the last bytes before the wait came, or a later ping. */
-        private long askedMillis;
 
         /** Whether the next request has taken its room. */
         private boolean admitted;
@@ -48,36 +42,28 @@ final class LongReplies {
         }
 
         /** Whether a read with such a reply may run now. Otherwise the connection pauses. */
-        boolean admit(long replyBytes) {
-            if (admitted || !mustQueue(replyBytes)) {
+        boolean admit(long bytes) {
+            if (admitted || !isPaced(bytes) || pace.isFastFor(bytes)) {
                 return true;
             }
-            if (pace.isFastFor(replyBytes)) {
-                admitted = true;
-                begin(replyBytes);
+            Runnable onTurn = () -> guarded(() -> endWait(bytes));
+            var read =
+                    new LongReplyQueue.Entry(
+                            bytes, timeoutMillis(), () -> scheduler.mailbox().execute(onTurn));
+            // Output alone does not end the silence, because a frozen client gets output, too.
+            long since = Math.min(connection.output.sentMillis(), connection.pings.cameMillis());
+            if (queue.enter(read, pace.roomBytes(), since)) {
+                beginAdmitted(bytes);
                 return true;
             }
-            if (queue.takeRoom(replyBytes, pace.roomBytes())) {
-                beginAdmitted(replyBytes);
-                return true;
-            }
+            entry = read;
             connection.waits.begin(WaitReason.LONG_REPLIES);
             connection.flow().pauseForLong();
-            askedMillis = connection.pings.cameMillis();
-            Runnable onTurn = () -> guarded(() -> endWait(replyBytes));
-            entry =
-                    new LongReplyQueue.Entry(
-                            replyBytes, timeoutMillis(), () -> scheduler.mailbox().execute(onTurn));
-            waiting.add(this);
-            checkLater();
-            queue.add(entry, connection.output.sentMillis());
             return false;
         }
 
-        private boolean mustQueue(long replyBytes) {
-            return queue.isLong(replyBytes)
-                    && connection.session() != null
-                    && !connection.isLocal();
+        private boolean isPaced(long bytes) {
+            return queue.isLong(bytes) && connection.session() != null && !connection.isLocal();
         }
 
         private int timeoutMillis() {
@@ -87,55 +73,59 @@ final class LongReplies {
         /** The client gets a ping reply. */
         void pinged() {
             if (entry != null) {
-                askedMillis = lane.nowMillis();
-                queue.heard(entry, askedMillis);
+                queue.setSilentSince(entry, lane.nowMillis());
             }
         }
 
-        private void endWait(long replyBytes) {
+        private void endWait(long bytes) {
             entry = null;
-            waiting.remove(this);
             connection.waits.end(WaitReason.LONG_REPLIES);
             connection.resumeSoon();
-            beginAdmitted(replyBytes);
+            beginAdmitted(bytes);
         }
 
-        private void beginAdmitted(long replyBytes) {
+        private void beginAdmitted(long bytes) {
             // From now on the pace counts what the queue has taken for this reply.
-            change.roomBytes += replyBytes;
+            change.roomBytes += bytes;
             change.underWay--;
             admitted = true;
-            begin(replyBytes);
+            begin(bytes);
         }
 
         /** A request was answered or passed on. */
-        void replied(long replyBytes) {
+        void replied(long bytes) {
             repliedMillis = lane.nowMillis();
-            if (!admitted && mustQueue(replyBytes)) {
-                begin(replyBytes);
+            if (!admitted && isPaced(bytes)) {
+                begin(bytes);
             }
             admitted = false;
         }
 
-        private void begin(long replyBytes) {
+        private void begin(long bytes) {
             if (connection.isOpen()) {
-                update(() -> pace.begin(replyBytes, connection.output, lane.nowMillis()));
-                measureLater(URGENT_MILLIS);
+                update(() -> pace.begin(bytes, connection.output, lane.nowMillis()));
             }
             publish();
         }
 
         private void measure() {
+            long now = lane.nowMillis();
             boolean moreToCome = admitted || connection.flow().inFlight() > 0;
             update(
-                    pace.ageMillis(lane.nowMillis()) > timeoutMillis()
+                    pace.ageMillis(now) > timeoutMillis()
                             ? pace::end
-                            : () ->
-                                    pace.measure(
-                                            connection.output,
-                                            moreToCome,
-                                            change.signs,
-                                            lane.nowMillis()));
+                            : () -> pace.measure(connection.output, moreToCome, change.signs, now));
+        }
+
+        /** Leaves the queue and gives the room back, because the connection ends. */
+        void release() {
+            if (entry != null) {
+                queue.remove(entry, true);
+            } else if (pace.isUnderWay() && queue.size() > 0) {
+                queue.crowds().countUnfinished();
+            }
+            update(pace::end);
+            publish();
         }
 
         /** Runs a step of the pace, and notes its effect for the queue. */
@@ -145,7 +135,7 @@ final class LongReplies {
                 step.run();
             } finally {
                 count(1);
-                if (pace.state() == ReplyPace.State.OVER) {
+                if (pace.isOver()) {
                     measured.remove(this);
                 } else {
                     measured.add(this);
@@ -156,28 +146,7 @@ final class LongReplies {
         private void count(int sign) {
             change.roomBytes += sign * pace.roomBytes();
             change.underWay += pace.isUnderWay() ? sign : 0;
-            change.measured += pace.state() == ReplyPace.State.OVER ? 0 : sign;
-        }
-
-        /**
-         * Ends the wait before the session can expire. Case: a client that sends no pings and does
-         * not leave, such as Rust's crate {@code zookeeper}, or a frozen client.
-         */
-        private void admitIfSilent() {
-            if (lane.nowMillis() - askedMillis >= timeoutMillis() * 3L / 4) {
-                queue.admit(entry);
-            }
-        }
-
-        /** Leaves the queue and gives the room back, because the connection ends. */
-        void release() {
-            if (waiting.remove(this)) {
-                queue.remove(entry, true);
-            } else if (pace.isUnderWay() && queue.hasWaiters()) {
-                queue.crowds().countUnfinished();
-            }
-            update(pace::end);
-            publish();
+            change.measured += pace.isOver() ? 0 : sign;
         }
 
         /** An error in the task closes only this connection. */
@@ -193,11 +162,9 @@ final class LongReplies {
     private final Lane scheduler;
     private final LaneState lane;
     private final LongReplyQueue queue;
-    private final Set<Ticket> waiting = new LinkedHashSet<>();
     private final Set<Ticket> measured = new LinkedHashSet<>();
     private LongReplyQueue.Change change = new LongReplyQueue.Change();
     private boolean measuresLater;
-    private boolean checksLater;
 
     LongReplies(Lane scheduler) {
         this.scheduler = scheduler;
@@ -212,16 +179,15 @@ final class LongReplies {
         }
     }
 
+    /** A read waits only while some lane measures, so the queue needs no timer of its own. */
     private void apply() {
         LongReplyQueue.Change full = change;
         change = new LongReplyQueue.Change();
         queue.apply(full);
-    }
-
-    private void measureLater(int millis) {
-        if (!measuresLater) {
+        if (!measuresLater && !measured.isEmpty()) {
             measuresLater = true;
-            scheduler.schedule(this::measureAll, millis + measured.size() / MEASUREMENTS_PER_MILLI);
+            scheduler.schedule(
+                    this::measureAll, PAUSE_MILLIS + measured.size() / MEASUREMENTS_PER_MILLI);
         }
     }
 
@@ -229,21 +195,5 @@ final class LongReplies {
         measuresLater = false;
         List.copyOf(measured).forEach(ticket -> ticket.guarded(ticket::measure));
         apply();
-        if (!measured.isEmpty()) {
-            measureLater(queue.hasWaiters() ? URGENT_MILLIS : CALM_MILLIS);
-        }
-    }
-
-    private void checkLater() {
-        if (!checksLater && !waiting.isEmpty()) {
-            checksLater = true;
-            scheduler.schedule(this::checkAll, CALM_MILLIS);
-        }
-    }
-
-    private void checkAll() {
-        checksLater = false;
-        waiting.forEach(Ticket::admitIfSilent);
-        checkLater();
     }
 }

@@ -3,6 +3,7 @@ package zabra.peer.connection;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.SequencedSet;
 import java.util.TreeSet;
@@ -23,7 +24,7 @@ public final class LongReplyQueue {
     /** The room while no long reply is under way. More would lose packets on a slow link. */
     private static final long BASE_BYTES = 1 << 20;
 
-    /** A read that comes second in the order still gets one of so many turns. */
+    /** Where the queue prefers some reads, the others still get one of so many turns. */
     private static final int TURNS = 4;
 
     /** An urgent read begins without room if no read has had a turn for so long. */
@@ -35,14 +36,11 @@ public final class LongReplyQueue {
         private final int timeoutMillis;
         private final Runnable admitted;
         private long number;
-        private long sinceMillis;
-
-        /** The middle of the time in which the read is urgent. */
-        private long dueMillis;
+        private long addedMillis;
+        private long silentSinceMillis;
 
         /**
-         * @param admitted runs on any thread when the queue has taken the bytes from the room, and
-         *     counted the reply as under way. It must not block
+         * @param admitted runs on any thread when the read has taken its room. It must not block
          */
         Entry(long bytes, int timeoutMillis, Runnable admitted) {
             this.bytes = bytes;
@@ -50,12 +48,14 @@ public final class LongReplyQueue {
             this.admitted = admitted;
         }
 
-        /**
-         * Whether its client has heard nothing for 35 to 57 % of its timeout. Such a client has
-         * sent no ping, and its reply can still arrive in time. Case: C clients.
-         */
+        /** When the connection will have been silent for this percentage of its timeout. */
+        private long at(int percent) {
+            return silentSinceMillis + (long) timeoutMillis * percent / 100;
+        }
+
+        /** Whether the client has missed its ping, and its reply can still arrive in time. */
         private boolean isUrgent(long now) {
-            return Math.abs(dueMillis - now) <= timeoutMillis * 11L / 100;
+            return now >= at(35) && now <= at(57);
         }
     }
 
@@ -72,7 +72,9 @@ public final class LongReplyQueue {
     private final SlowReplies slow = new SlowReplies();
     private final SequencedSet<Entry> byArrival = new LinkedHashSet<>();
     private final NavigableSet<Entry> byLength = sortedBy(entry -> entry.bytes);
-    private final NavigableSet<Entry> byDueTime = sortedBy(entry -> entry.dueMillis);
+    private final NavigableSet<Entry> byBestTime = sortedBy(entry -> entry.at(46));
+    private final NavigableSet<Entry> byLastTime = sortedBy(entry -> entry.at(75));
+    private final List<NavigableSet<Entry>> orders = List.of(byLength, byBestTime, byLastTime);
     private volatile int longBytes = LONG_BYTES;
     private volatile long baseBytes = BASE_BYTES;
     private volatile boolean hasWaiters;
@@ -83,8 +85,8 @@ public final class LongReplyQueue {
     private int measured;
 
     private long added;
-    private long turns;
-    private long ordinaryTurns;
+    private long urgentTurns;
+    private long otherTurns;
     private long turnMillis;
 
     /** The bytes of the replies that have passed the queue since the last turn. */
@@ -118,68 +120,49 @@ public final class LongReplyQueue {
         return replyBytes > longBytes;
     }
 
-    boolean hasWaiters() {
-        return hasWaiters;
-    }
-
     /** Whether a connection that has added {@code ownBytes} to the room may begin a long reply. */
     boolean hasRoom(long ownBytes) {
         return !hasWaiters && baseBytes + roomBytes - ownBytes > 0;
     }
 
-    /** The same, and counts the reply as under way. Otherwise each lane would begin one. */
-    synchronized boolean takeRoom(long replyBytes, long ownBytes) {
-        boolean taken = hasRoom(ownBytes);
-        if (taken) {
-            roomBytes -= replyBytes;
-            underWay++;
+    /** Takes room for the read and returns true, or puts the read into the queue. */
+    synchronized boolean enter(Entry entry, long ownBytes, long silentSinceMillis) {
+        if (hasRoom(ownBytes)) {
+            takeRoom(entry);
+            return true;
         }
-        return taken;
-    }
-
-    /** Adds a read whose client has heard nothing since {@code heardMillis}. */
-    synchronized void add(Entry entry, long heardMillis) {
         entry.number = ++added;
-        entry.sinceMillis = clock.monotonicMillis();
+        entry.addedMillis = clock.monotonicMillis();
         byArrival.add(entry);
-        byLength.add(entry);
-        heard(entry, heardMillis);
+        setSilentSince(entry, silentSinceMillis);
         apply(new Change());
+        return false;
     }
 
-    /** The client of a read has got a frame. */
-    synchronized void heard(Entry entry, long heardMillis) {
+    synchronized void setSilentSince(Entry entry, long millis) {
         if (byArrival.contains(entry)) {
-            byDueTime.remove(entry);
-            entry.dueMillis = heardMillis + entry.timeoutMillis * 46L / 100;
-            byDueTime.add(entry);
+            orders.forEach(order -> order.remove(entry));
+            entry.silentSinceMillis = millis;
+            orders.forEach(order -> order.add(entry));
         }
     }
 
-    /** Takes a read out of the queue. Returns false if the read has had its turn. */
-    synchronized boolean remove(Entry entry, boolean clientLeft) {
-        if (!byArrival.remove(entry)) {
-            return false;
+    /** Takes a read out of the queue, unless it has had its turn. */
+    synchronized void remove(Entry entry, boolean clientLeft) {
+        if (byArrival.remove(entry)) {
+            orders.forEach(order -> order.remove(entry));
+            hasWaiters = !byArrival.isEmpty();
+            crowds.count(clock.monotonicMillis() - entry.addedMillis, clientLeft);
         }
-        byLength.remove(entry);
-        byDueTime.remove(entry);
-        hasWaiters = !byArrival.isEmpty();
-        crowds.count(clock.monotonicMillis() - entry.sinceMillis, clientLeft);
-        return true;
     }
 
-    /** Lets a read begin, with or without room. */
-    synchronized void admit(Entry entry) {
-        if (remove(entry, false)) {
-            roomBytes -= entry.bytes;
-            underWay++;
-            entry.admitted.run();
-        }
+    private synchronized void takeRoom(Entry entry) {
+        roomBytes -= entry.bytes;
+        underWay++;
     }
 
     /** Adds the measurements of a lane, and admits the reads that fit. */
     synchronized void apply(Change change) {
-        long now = clock.monotonicMillis();
         roomBytes += change.roomBytes;
         underWay += change.underWay;
         measured += change.measured;
@@ -188,49 +171,50 @@ public final class LongReplyQueue {
                     "%d long replies under way and %d measured ones leave a room of %d bytes"
                             .formatted(underWay, measured, roomBytes));
         }
+        long now = clock.monotonicMillis();
         slow.add(change.signs, underWay, now);
         hasWaiters = !byArrival.isEmpty();
-        for (Entry next = next(now); next != null; next = next(now)) {
-            admit(next);
+        for (Entry next; hasWaiters && (next = next(now)) != null; ) {
+            remove(next, false);
+            takeRoom(next);
+            next.admitted.run();
         }
     }
 
     /** The read that may begin now; null if all must wait. */
     private Entry next(long now) {
-        if (byArrival.isEmpty()) {
-            return null;
+        // Case: a client that neither pings nor leaves. Its session would expire.
+        if (now >= byLastTime.first().at(75)) {
+            return byLastTime.first();
         }
-        // Case: a reply of 50 KB in a crowd of 900 KB. It takes at most a fifth of the link.
-        Entry shortest = byLength.first();
-        if (passedBytes + shortest.bytes <= byArrival.getFirst().bytes / TURNS) {
-            passedBytes += shortest.bytes;
-            return shortest;
+        // Case: a reply of 50 KB in a crowd of 900 KB. Such replies get a fifth of the link.
+        Entry oldest = byArrival.getFirst();
+        if (passedBytes + byLength.first().bytes <= oldest.bytes / TURNS) {
+            passedBytes += byLength.first().bytes;
+            return byLength.first();
         }
-        Entry urgent = urgent(now);
         // Case: three servers on one link. With more replies, TCP would let some of them starve.
         long base = slow.isShared() ? baseBytes / 2 : baseBytes;
         boolean hasRoom = base + roomBytes > 0 || underWay < slow.allowed();
-        // Case: a C client, while slow replies keep the room.
+        // Case: C clients, which send no pings while they wait.
+        Entry urgent = urgent(now);
         if (!hasRoom && (urgent == null || now - turnMillis < STUCK_MILLIS)) {
             return null;
         }
         passedBytes = 0;
         turnMillis = now;
-        if (urgent != null && (!hasRoom || ++turns % TURNS != 0)) {
+        if (urgent != null && (!hasRoom || ++urgentTurns % TURNS != 0)) {
             return urgent;
         }
-        // Case: one more client that comes during a crowd. It need not wait for the whole crowd.
-        // The client of an overdue read pings or leaves before a reply could arrive.
-        Entry oldest = byArrival.getFirst();
-        boolean isOverdue = now > oldest.dueMillis && !oldest.isUrgent(now);
-        return ++ordinaryTurns % TURNS == 0 || isOverdue ? byArrival.getLast() : oldest;
+        // Cases: one more client during a crowd, and an oldest client that is about to leave.
+        return ++otherTurns % TURNS == 0 || now > oldest.at(57) ? byArrival.getLast() : oldest;
     }
 
-    /** The urgent read that is next due, or else was last due; null if there is none. */
+    /** The urgent read whose best time comes next, or else came last; null if there is none. */
     private Entry urgent(long now) {
         Entry present = new Entry(0, 0, null);
-        present.dueMillis = now;
-        for (Entry each : Arrays.asList(byDueTime.ceiling(present), byDueTime.floor(present))) {
+        present.silentSinceMillis = now;
+        for (Entry each : Arrays.asList(byBestTime.ceiling(present), byBestTime.floor(present))) {
             if (each != null && each.isUrgent(now)) {
                 return each;
             }

@@ -43,7 +43,9 @@ final class Pings {
     /** Call it before the connection processes new bytes. */
     void bytesCame() {
         cameMillis = lane.nowMillis();
-        if (connection.flow().inFlight() == 0 && !connection.flow().isPaused()) {
+        FlowControl flow = connection.flow();
+        // The client begins to wait when its request is complete.
+        if (flow.inFlight() == 0 && !(flow.isPaused() && connection.input.hasWholeFrame())) {
             answered();
         }
     }
@@ -104,7 +106,7 @@ final class Pings {
 
     /** Answers the new pings behind a request that waits. Returns whether there was one. */
     boolean answerWaiting() {
-        int count = connection.input.removePings(mayPass(), this::mayBePassed);
+        int count = connection.input.removePings(mayPass());
         if (count == 0) {
             return false;
         }
@@ -121,11 +123,6 @@ final class Pings {
         }
         connection.longReplies.pinged();
         return true;
-    }
-
-    private boolean mayBePassed(int code) {
-        OpCode op = context.shared.extensions().operation(code);
-        return isRequest(op) && op != OpCode.CLOSE_SESSION;
     }
 
     private static boolean isRequest(OpCode op) {

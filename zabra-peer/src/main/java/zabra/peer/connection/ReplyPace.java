@@ -7,7 +7,7 @@ import zabra.peer.port.Delivery;
  * the replies of other connections. Lane thread only.
  */
 final class ReplyPace {
-    enum State {
+    private enum State {
         /** The reply has just begun, and takes room for its bytes. */
         NEW,
         /** The last reply was fast, and makes room for another. Case: a crowd on a fast link. */
@@ -47,8 +47,8 @@ final class ReplyPace {
     private long confirmedBytes;
     private long measuredMillis;
 
-    State state() {
-        return state;
+    boolean isOver() {
+        return state == State.OVER;
     }
 
     /** The room that this connection makes for other replies. Negative if it takes room. */

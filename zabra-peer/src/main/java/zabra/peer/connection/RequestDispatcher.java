@@ -109,10 +109,9 @@ final class RequestDispatcher implements FrameInput.Owner {
             connection.disconnect(Limit.REQUEST_SIZE);
             return false;
         }
-        // A large request must not reserve memory while it waits for a rate. That of an
-        // administrator
-        // may be the change of the limits, so its path decides later.
-        long millis = login.isEnough() ? admission.delayMillis(null) : 0;
+        // A large request must not reserve memory while it waits for a rate. An administrator's
+        // request may change the limits, so its path decides later.
+        long millis = login.isEnough() ? admission.delayMillis(null, length) : 0;
         if (millis > 0 && !admin.isAdministrator()) {
             admission.delay(millis);
             return false;
@@ -296,7 +295,9 @@ final class RequestDispatcher implements FrameInput.Owner {
             return Math.max(bytes, ReplySizes.TOO_LARGE);
         }
         // Restored watches are answered with many short frames.
-        if (op.effect() != Effect.Read.RESTORES_WATCHES && !connection.longReplies.admit(bytes)) {
+        if (op.effect() != Effect.Read.RESTORES_WATCHES
+                && !admission.isEarly()
+                && !connection.longReplies.admit(bytes)) {
             return WAIT;
         }
         bytes += margin(op);
