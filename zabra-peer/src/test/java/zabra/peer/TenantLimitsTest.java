@@ -28,6 +28,7 @@ import zabra.protocol.Acl;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
+import zabra.protocol.JuteReader;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
@@ -336,6 +337,30 @@ final class TenantLimitsTest {
         pass(200);
         ping(ann);
         assertThat(ann.xids()).containsExactly(RequestHeader.PING_XID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ephemerals=0", "sessions=0"})
+    void theErrorOfARefusedMultiIsInThePartThatTheLimitCovers(String amount) {
+        limit("l path=/a " + amount);
+        Client late = login("bob");
+        late.request(
+                1,
+                OpCode.MULTI,
+                out -> {
+                    new MultiHeader(OpCode.CHECK.code(), false, -1).write(out);
+                    out.writeString("/ab").writeInt(-1);
+                    new MultiHeader(OpCode.CREATE.code(), false, -1).write(out);
+                    PeerHarness.createBody("/a/1", "", EPHEMERAL).accept(out);
+                    MultiHeader.END.write(out);
+                });
+        JuteReader reply = late.frames().getFirst();
+        assertThat(ReplyHeader.read(reply).error()).isZero();
+        for (ErrorCode error : List.of(OK, SYSTEMERROR)) {
+            assertThat(MultiHeader.read(reply).error())
+                    .isEqualTo(reply.readInt())
+                    .isEqualTo(error.code());
+        }
     }
 
     @Test

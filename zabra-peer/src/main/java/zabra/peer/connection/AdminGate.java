@@ -88,13 +88,14 @@ final class AdminGate {
             return Verdict.PASS;
         }
         if (!isAdministrator()) {
-            return connection.dispatcher.refuse(xid, ErrorCode.NOAUTH);
+            return connection.dispatcher.refuse(xid, ErrorCode.NOAUTH, request.firstPartIn(SYSTEM));
         }
         if (!report) {
             return Verdict.PASS;
         }
         if (op != OpCode.GET_DATA && op != OpCode.DELETE) {
-            return connection.dispatcher.refuse(xid, ErrorCode.BADARGUMENTS);
+            return connection.dispatcher.refuse(
+                    xid, ErrorCode.BADARGUMENTS, request.firstPartIn(REPORTS));
         }
         if (!connection.dispatcher.mayAnswerNow()) {
             return Verdict.WAIT;

@@ -135,12 +135,13 @@ final class Admission {
             return Verdict.WAIT;
         }
         LimitRule full = limits.admitSession(request);
-        return full == null ? checkEphemerals(xid, request) : refuseSession(xid, op, full);
+        return full == null ? checkEphemerals(xid, request) : refuseSession(xid, request, full);
     }
 
-    private Verdict refuseSession(int xid, OpCode op, LimitRule full) {
-        ErrorCode error = op == OpCode.PING ? ErrorCode.OK : ErrorCode.SYSTEMERROR;
-        Verdict verdict = connection.dispatcher.refuse(xid, error);
+    private Verdict refuseSession(int xid, RequestClass request, LimitRule full) {
+        int part = full.path() == null ? 0 : request.firstPartIn(RequestClass.subtree(full.path()));
+        ErrorCode error = request.op() == OpCode.PING ? ErrorCode.OK : ErrorCode.SYSTEMERROR;
+        Verdict verdict = connection.dispatcher.refuse(xid, error, part);
         if (verdict == Verdict.ANSWERED && full.path() == null) {
             connection.expire(
                     EndedSessions.Reason.LIMIT,
@@ -156,7 +157,8 @@ final class Admission {
         // A delete that was sent before it must not be applied between the check and the refusal.
         lane.lockForRead();
         if (!limits.hasRoomForEphemerals(request, false)) {
-            return connection.dispatcher.refuse(xid, ErrorCode.SYSTEMERROR);
+            return connection.dispatcher.refuse(
+                    xid, ErrorCode.SYSTEMERROR, request.firstEphemeral());
         }
         // The requests in flight decide.
         retrySoon();

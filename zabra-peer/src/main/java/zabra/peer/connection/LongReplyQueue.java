@@ -1,6 +1,5 @@
 package zabra.peer.connection;
 
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +29,12 @@ public final class LongReplyQueue {
     /** An urgent read begins without room if no read has had a turn for so long. */
     private static final int STUCK_MILLIS = 750;
 
+    // Parts of the session timeout for which a connection is silent. Its read is urgent when a ping
+    // is missing, and late when the client may leave before the reply. At last the read must run.
+    private static final int URGENT_PERCENT = 35;
+    private static final int LATE_PERCENT = 55;
+    private static final int LAST_PERCENT = 75;
+
     /** A read in the queue. */
     static final class Entry {
         private final long bytes;
@@ -52,11 +57,6 @@ public final class LongReplyQueue {
         private long at(int percent) {
             return silentSinceMillis + (long) timeoutMillis * percent / 100;
         }
-
-        /** Whether the client has missed its ping, and its reply can still arrive in time. */
-        private boolean isUrgent(long now) {
-            return now >= at(35) && now <= at(57);
-        }
     }
 
     /** What one lane has measured since its last call of {@link #apply}. */
@@ -72,9 +72,9 @@ public final class LongReplyQueue {
     private final SlowReplies slow = new SlowReplies();
     private final SequencedSet<Entry> byArrival = new LinkedHashSet<>();
     private final NavigableSet<Entry> byLength = sortedBy(entry -> entry.bytes);
-    private final NavigableSet<Entry> byBestTime = sortedBy(entry -> entry.at(46));
-    private final NavigableSet<Entry> byLastTime = sortedBy(entry -> entry.at(75));
-    private final List<NavigableSet<Entry>> orders = List.of(byLength, byBestTime, byLastTime);
+    private final NavigableSet<Entry> byLateTime = sortedBy(entry -> entry.at(LATE_PERCENT));
+    private final NavigableSet<Entry> byLastTime = sortedBy(entry -> entry.at(LAST_PERCENT));
+    private final List<NavigableSet<Entry>> orders = List.of(byLength, byLateTime, byLastTime);
     private volatile int longBytes = LONG_BYTES;
     private volatile long baseBytes = BASE_BYTES;
     private volatile boolean hasWaiters;
@@ -184,7 +184,7 @@ public final class LongReplyQueue {
     /** The read that may begin now; null if all must wait. */
     private Entry next(long now) {
         // Case: a client that neither pings nor leaves. Its session would expire.
-        if (now >= byLastTime.first().at(75)) {
+        if (now >= byLastTime.first().at(LAST_PERCENT)) {
             return byLastTime.first();
         }
         // Case: a reply of 50 KB in a crowd of 900 KB. Such replies get a fifth of the link.
@@ -207,18 +207,16 @@ public final class LongReplyQueue {
             return urgent;
         }
         // Cases: one more client during a crowd, and an oldest client that is about to leave.
-        return ++otherTurns % TURNS == 0 || now > oldest.at(57) ? byArrival.getLast() : oldest;
+        return ++otherTurns % TURNS == 0 || now > oldest.at(LATE_PERCENT)
+                ? byArrival.getLast()
+                : oldest;
     }
 
-    /** The urgent read whose best time comes next, or else came last; null if there is none. */
+    /** The urgent read that would be late first; null if there is none. */
     private Entry urgent(long now) {
         Entry present = new Entry(0, 0, null);
         present.silentSinceMillis = now;
-        for (Entry each : Arrays.asList(byBestTime.ceiling(present), byBestTime.floor(present))) {
-            if (each != null && each.isUrgent(now)) {
-                return each;
-            }
-        }
-        return null;
+        Entry next = byLateTime.ceiling(present);
+        return next != null && now >= next.at(URGENT_PERCENT) ? next : null;
     }
 }

@@ -217,7 +217,7 @@ final class RequestDispatcher implements FrameInput.Owner {
         if (result == null) {
             return Verdict.WAIT;
         }
-        return result == ErrorCode.OK ? Verdict.PASS : refuse(xid, result);
+        return result == ErrorCode.OK ? Verdict.PASS : refuse(xid, result, 0);
     }
 
     /** Whether the lane may answer now. Otherwise the connection pauses until it may. */
@@ -234,12 +234,11 @@ final class RequestDispatcher implements FrameInput.Owner {
         return isOpen();
     }
 
-    /** Answers the request that is being checked with an error, when it is the oldest one. */
-    Verdict refuse(int xid, ErrorCode error) {
-        return refuse(xid, error, 0);
-    }
-
-    /** The same. In a multi, the part with this index gets the error. */
+    /**
+     * Answers the request that is being checked with an error, when it is the oldest one.
+     *
+     * @param part in a multi, the index of the part that gets the error
+     */
     Verdict refuse(int xid, ErrorCode error, int part) {
         if (!mayAnswerNow()) {
             return Verdict.WAIT;

@@ -2,6 +2,7 @@ package zabra.peer.load;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import zabra.protocol.Effect;
 import zabra.protocol.JuteReader;
 import zabra.protocol.Layout;
@@ -190,6 +191,19 @@ public final class RequestClass {
             count += isIn(part, subtree) ? 1 : 0;
         }
         return count;
+    }
+
+    /** The index of the first part in a {@link #subtree}; 0 if there is none. */
+    public int firstPartIn(byte[] subtree) {
+        return IntStream.range(0, parts).filter(part -> isIn(part, subtree)).findFirst().orElse(0);
+    }
+
+    /** The index of the first part that creates an ephemeral; 0 if there is none. */
+    public int firstEphemeral() {
+        return IntStream.range(0, parts)
+                .filter(part -> mayBeEphemeral(op(part)) && isEphemeral(part))
+                .findFirst()
+                .orElse(0);
     }
 
     /** Whether it is a getEphemerals whose prefix can match a path in a subtree. */
