@@ -12,6 +12,9 @@ final class LongReplies {
     /** The pause between two measurements. */
     private static final int PAUSE_MILLIS = 5;
 
+    /** With a longer pause, no reply would seem fast. Case: a thousand busy readers. */
+    private static final int PAUSE_MILLIS_MAX = 30;
+
     /** So many measurements add a millisecond to the pause, because each is a system call. */
     private static final int MEASUREMENTS_PER_MILLI = 8;
 
@@ -186,8 +189,8 @@ final class LongReplies {
         queue.apply(full);
         if (!measuresLater && !measured.isEmpty()) {
             measuresLater = true;
-            scheduler.schedule(
-                    this::measureAll, PAUSE_MILLIS + measured.size() / MEASUREMENTS_PER_MILLI);
+            int millis = PAUSE_MILLIS + measured.size() / MEASUREMENTS_PER_MILLI;
+            scheduler.schedule(this::measureAll, Math.min(millis, PAUSE_MILLIS_MAX));
         }
     }
 
