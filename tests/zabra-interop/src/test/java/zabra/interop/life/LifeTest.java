@@ -183,6 +183,8 @@ final class LifeTest {
 
     private void changeMembers() throws Exception {
         join(4, "add");
+        awaitService();
+        // Server 1 need not serve afterwards: with Kerberos, a new leader refuses its host.
         join(5, "replace 1");
         retire(1);
         change("demote 2");
@@ -200,7 +202,6 @@ final class LifeTest {
                         + "'"
                         + (protection == Protection.KERBEROS ? " --observer-first" : ""));
         ensemble.addMember(id);
-        awaitService();
     }
 
     private void change(String words) throws Exception {
