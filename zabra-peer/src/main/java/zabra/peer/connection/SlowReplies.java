@@ -11,10 +11,13 @@ final class SlowReplies {
     private static final int PERIOD_MILLIS = 250;
 
     /** The rate has fallen if it is below this part of the best rate. */
-    private static final double RATE_MIN = 0.75;
+    private static final double RATE_MIN = 0.7;
 
-    /** The number does not grow for so many periods after a sign of a shared link. */
+    /** The number does not grow for so many periods after the rate has fallen. */
     private static final int PAUSE_PERIODS = 8;
+
+    /** Late starts add only so many periods, because a busy client also confirms bytes late. */
+    private static final int LATE_PERIODS = 2;
 
     /** What replies have shown. */
     static final class Signs {
@@ -59,8 +62,9 @@ final class SlowReplies {
         double rate = (double) period.bytes / (double) Math.max(1, period.millis);
         bestRate = step == 0 ? rate : Math.max(bestRate, rate);
         boolean hasFallen = period.millis > 0 && rate < bestRate * RATE_MIN;
-        boolean isShared = hasFallen || period.lateStarts > period.starts / 4;
-        pausePeriods = isShared ? PAUSE_PERIODS : Math.max(0, pausePeriods - 1);
+        int late = period.lateStarts > period.starts / 4 ? LATE_PERIODS : -1;
+        pausePeriods =
+                hasFallen ? PAUSE_PERIODS : Math.clamp(pausePeriods + late, 0, PAUSE_PERIODS);
         boolean grows = pausePeriods == 0 && period.millis > 0;
         step = grows ? Math.max(1, Math.min(3 * step, 2 * underWay)) : 0;
         allowed = grows ? underWay + step : 0;
