@@ -56,6 +56,7 @@ final class Applier {
     private final ReplicaStats stats;
     private final ReplicaMemory memory;
     private final LongWork longWork;
+    private final SnapshotSchedule snapshots;
     private final Auditor audit;
     private final SlowRequests slow;
     private final Responder responder;
@@ -89,7 +90,8 @@ final class Applier {
             Sessions sessions,
             ReplicaStats stats,
             ReplicaMemory memory,
-            LongWork longWork) {
+            LongWork longWork,
+            SnapshotSchedule snapshots) {
         this.tree = shared.tree();
         this.treeLock = shared.treeLock();
         this.watches = shared.watches();
@@ -101,6 +103,7 @@ final class Applier {
         this.stats = stats;
         this.memory = memory;
         this.longWork = longWork;
+        this.snapshots = snapshots;
         this.audit = new Auditor(events.auditTrail());
         this.slow = new SlowRequests(shared.accounting().slow(), serving);
         this.responder = new Responder(shared, events, stats, audit, slow);
@@ -440,6 +443,7 @@ final class Applier {
     private void apply(LoggedTxn txn, ClientRequest asked) {
         Proposal next = logged.pollFirst();
         memory.remove(next);
+        snapshots.applied(next.txn().length(), txn.txn().isFailed());
         next.forgetDecoded();
         long appendedMicros = appendTimes.take(next.zxid());
         stats.applied(nowMicros - appendedMicros, (wallMillis - txn.timeMillis()) * 1000);

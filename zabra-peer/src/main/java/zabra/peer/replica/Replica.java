@@ -156,7 +156,10 @@ public final class Replica implements ReplicaInbox {
                         longWork,
                         alone ? null : ensemble.port());
         serving = new ServingState(ports, shared.lease(), options.tickMillis(), ensemble);
-        applier = new Applier(shared, ports, serving, preparer, sessions, stats, memory, longWork);
+        applier =
+                new Applier(
+                        shared, ports, serving, preparer, sessions, stats, memory, longWork,
+                        snapshots);
         ReplicaParts parts =
                 new ReplicaParts(
                         shared, ports, serving, preparer, sessions, applier, barriers, memory,
@@ -474,7 +477,6 @@ public final class Replica implements ReplicaInbox {
     /** Logs a transaction, and remembers it until it is applied. */
     void append(QuorumMessage.Proposal proposal) {
         journal.append(proposal);
-        snapshots.logged(proposal.txn().length());
         applier.append(proposal, nowMicros);
     }
 

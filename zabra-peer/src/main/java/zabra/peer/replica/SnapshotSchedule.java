@@ -14,6 +14,9 @@ import zabra.tree.DataTree;
  * clients, and memory for the old state. So after a snapshot that took long there is a pause in
  * proportion. The log may then have more than {@code snapCount} transactions, but not exceed its
  * limit of size; a restart reads a million transactions a second. Replica thread.
+ *
+ * <p>Refused writes do not count, because they change nothing. But only a snapshot lets their log
+ * be deleted. So one is also due when they take a quarter to half of its size in the log.
  */
 public final class SnapshotSchedule {
     /**
@@ -25,12 +28,16 @@ public final class SnapshotSchedule {
     private static final long SHORT_MILLIS = 100;
     private static final long REST_MAX_MILLIS = 60_000;
 
+    /** Beside a small snapshot, refused writes may take half to all of this size. */
+    private static final long REFUSED_BYTES_MIN = 16L << 20;
+
     private final SnapshotPort port;
     private final RandomGenerator random;
     private int snapCount;
     private long snapSizeBytes;
     private long count;
     private long bytes;
+    private long refusedBytes;
     private long countLimit;
     private long bytesLimit;
 
@@ -63,9 +70,21 @@ public final class SnapshotSchedule {
                         : Long.MAX_VALUE;
     }
 
-    void logged(int txnBytes) {
-        count++;
+    void applied(int txnBytes, boolean refused) {
         bytes += txnBytes;
+        if (refused) {
+            refusedBytes += txnBytes;
+        } else {
+            count++;
+        }
+    }
+
+    /** The random share is that of the count. */
+    private boolean hasTooManyRefusals(DataTree tree) {
+        return refusedBytes > REFUSED_BYTES_MIN / 2
+                && refusedBytes
+                        > Math.max(REFUSED_BYTES_MIN, tree.snapshotBytes() / 2)
+                                * ((double) countLimit / snapCount);
     }
 
     /**
@@ -77,10 +96,12 @@ public final class SnapshotSchedule {
         if (begunMillis != -1 && !port.isBusy()) {
             rest(nowMillis);
         }
-        boolean due = bytes > bytesLimit || (count > countLimit && nowMillis >= restUntilMillis);
+        boolean many = count > countLimit || hasTooManyRefusals(tree);
+        boolean due = bytes > bytesLimit || (many && nowMillis >= restUntilMillis);
         if (due && !port.isBusy()) {
             count = 0;
             bytes = 0;
+            refusedBytes = 0;
             draw();
             journal.roll();
             begunMillis = nowMillis;

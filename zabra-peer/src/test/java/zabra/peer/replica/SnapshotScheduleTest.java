@@ -14,6 +14,7 @@ import zabra.tree.TreeOptions;
 final class SnapshotScheduleTest {
     private static final int SNAP_COUNT = 100_000;
     private static final int TXN_BYTES = 1_000;
+    private static final int REFUSAL_BYTES = 36;
 
     /** The size limit of the options, in transactions. */
     private static final int TOO_LARGE = (int) ((4L << 30) / TXN_BYTES);
@@ -42,7 +43,7 @@ final class SnapshotScheduleTest {
 
     private void log(int count) {
         for (int i = 0; i < count; i++) {
-            schedule.logged(TXN_BYTES);
+            schedule.applied(TXN_BYTES, false);
         }
     }
 
@@ -57,6 +58,26 @@ final class SnapshotScheduleTest {
         assertThat(begunAt(0)).isZero();
         log(SNAP_COUNT / 2 + 1);
         assertThat(begunAt(0)).isEqualTo(1);
+    }
+
+    private void refuse(int count) {
+        for (int i = 0; i < count; i++) {
+            schedule.applied(REFUSAL_BYTES, true);
+        }
+    }
+
+    @Test
+    void refusedWritesDoNotCount() {
+        refuse(2 * SNAP_COUNT);
+        assertThat(begunAt(0)).isZero();
+    }
+
+    @Test
+    void aLogOfRefusedWritesHasABound() {
+        refuse((16 << 20) / REFUSAL_BYTES);
+        assertThat(begunAt(0)).isEqualTo(1);
+        port.busy = false;
+        assertThat(begunAt(1)).isEqualTo(1);
     }
 
     @Test
