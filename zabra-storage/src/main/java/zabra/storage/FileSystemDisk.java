@@ -1,5 +1,6 @@
 package zabra.storage;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -253,7 +254,18 @@ public final class FileSystemDisk implements Disk {
 
     @Override
     public long freeBytes() throws IOException {
-        return Files.getFileStore(directory).getUsableSpace();
+        return freeBytes(directory);
+    }
+
+    /** Fails if the directory is missing, or if its file system does not tell its free space. */
+    public static long freeBytes(Path directory) throws IOException {
+        // Unlike FileStore, File reads no mount table. After an error, its total is 0.
+        File volume = new File(directory.toString());
+        long free = volume.getUsableSpace();
+        if (free == 0 && volume.getTotalSpace() == 0) {
+            throw new IOException(directory + ": the file system does not tell its free space");
+        }
+        return free;
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 import org.xerial.snappy.SnappyOutputStream;
@@ -54,6 +55,7 @@ public final class Snapshots {
     private final Disk logs;
     private final Compression compression;
     private final boolean digests;
+    private final DiskRoom room;
 
     /** So that a purge reads a file through once, not every time. */
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
@@ -95,6 +97,12 @@ public final class Snapshots {
         this.logs = logs;
         this.compression = compression;
         this.digests = digests;
+        room = new DiskRoom(this, snapshots);
+    }
+
+    /** What deletes old files when a disk runs short. */
+    public DiskRoom room() {
+        return room;
     }
 
     /**
@@ -297,7 +305,8 @@ public final class Snapshots {
         }
         discardReceived();
         String name = StorageNames.incoming(zxid, transfers.incrementAndGet());
-        IncomingSnapshot unused = new IncomingSnapshot(snapshots, name, tree, writer, log);
+        IncomingSnapshot unused =
+                new IncomingSnapshot(room.forSnapshots(), name, tree, writer, log);
         try {
             long length = SnapshotStream.read(in, loader, znodeBytesMax, unused);
             unused = incoming.getAndSet(unused);
@@ -379,7 +388,7 @@ public final class Snapshots {
     private long writeTemporary(StateImage image, String temporary, boolean digest)
             throws IOException {
         highestWritten.accumulateAndGet(image.lastZxid(), Math::max);
-        try (DiskFile file = snapshots.open(temporary)) {
+        try (DiskFile file = room.forSnapshots().open(temporary)) {
             file.truncate(0);
             // Closing the packer only ends its stream; the file stays open for the sync.
             try (OutputStream out = pack(DiskFileStreams.output(file))) {
@@ -418,6 +427,32 @@ public final class Snapshots {
      * @throws IOException where the disk fails: nothing is lost, and a later purge does the rest
      */
     public int purge(int retain, Consumer<String> damaged) throws IOException {
+        return purge(retain, damaged, this::purgeBefore);
+    }
+
+    /** The same, but it deletes one snapshot at a time, and ends as soon as that is enough. */
+    int purgeUntil(BooleanSupplier enough, int retain, Consumer<String> damaged)
+            throws IOException {
+        return purge(
+                retain,
+                damaged,
+                oldestKept -> {
+                    int count = 0;
+                    for (StorageNames.Named next : StorageNames.snapshots(snapshots).reversed()) {
+                        if (next.zxid() > oldestKept || enough.getAsBoolean()) {
+                            break;
+                        }
+                        count += purgeBefore(next.zxid());
+                    }
+                    return count;
+                });
+    }
+
+    private interface Deleting {
+        int before(long oldestKept) throws IOException;
+    }
+
+    private int purge(int retain, Consumer<String> damaged, Deleting step) throws IOException {
         if (retain < 3) {
             throw new IllegalArgumentException("must retain at least 3 snapshots: " + retain);
         }
@@ -431,7 +466,7 @@ public final class Snapshots {
         lock.lock();
         try {
             boolean unchanged = generationRead == generation.get() && repair == null;
-            return oldestKept >= 0 && unchanged ? purgeBefore(oldestKept) : 0;
+            return oldestKept >= 0 && unchanged ? step.before(oldestKept) : 0;
         } finally {
             lock.unlock();
         }
@@ -496,7 +531,7 @@ public final class Snapshots {
         int count = delete(snapshots, old);
         // A snapshot goes before the logs that it needs, or it could be recovered from without
         // them.
-        return count + delete(logs, logsBefore(held.stream().reduce(oldestKept, Math::min)));
+        return count + delete(logs, logsBefore(logs, held.stream().reduce(oldestKept, Math::min)));
     }
 
     /** The zxid of the {@code retain}-th good snapshot; -1 where there are fewer. */
@@ -536,7 +571,7 @@ public final class Snapshots {
     }
 
     /** Logs whose records all lie at or before {@code zxid}: not the one that may go beyond it. */
-    private List<String> logsBefore(long zxid) throws IOException {
+    static List<String> logsBefore(Disk logs, long zxid) throws IOException {
         OverlappingLogs all = OverlappingLogs.in(logs);
         return all.files().subList(0, all.files().size() - all.from(zxid).size()).stream()
                 .map(StorageNames.Named::name)

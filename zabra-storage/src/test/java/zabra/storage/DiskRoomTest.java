@@ -1,0 +1,178 @@
+package zabra.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Snapshots 0, 10, … 60 and their logs lie on one disk, or on two. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+final class DiskRoomTest {
+    private static final TxnLogOptions SMALL = new TxnLogOptions(4096, 0, true);
+    private static final long LOG_BYTES = 2 * DiskRoom.BYTES_MIN;
+    private static final long NEW_FILE_BYTES = 256 << 10;
+
+    @Parameter private boolean twoDisks;
+
+    private final SimulatedDisk snapshots = new SimulatedDisk();
+    private final List<Runnable> background = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final List<String> damaged = new ArrayList<>();
+    private SimulatedDisk logs;
+    private Snapshots files;
+
+    @BeforeEach
+    void writeHistory() throws IOException {
+        logs = twoDisks ? new SimulatedDisk() : snapshots;
+        files = new Snapshots(snapshots, logs, Snapshots.Compression.NONE);
+        files.write(Histories.state(0, 3, 10));
+        for (long zxid = 10; zxid <= 60; zxid += 10) {
+            Histories.write(logs, SMALL, zxid - 9, zxid);
+            files.write(Histories.state(zxid, 3, 10));
+        }
+        files.room()
+                .change(
+                        Optional.of(
+                                new DiskRoom.Options(
+                                        3,
+                                        LOG_BYTES,
+                                        background::add,
+                                        warnings::add,
+                                        damaged::add)));
+    }
+
+    private static void leave(SimulatedDisk disk, long freeBytes) throws IOException {
+        long used = 0;
+        for (String name : disk.list()) {
+            used += disk.size(name);
+        }
+        disk.setCapacity(used + freeBytes);
+    }
+
+    private void log(long zxid) throws IOException {
+        Histories.write(files.room().forLog(logs), SMALL, zxid, zxid);
+    }
+
+    private List<Long> kept() throws IOException {
+        return StorageNames.snapshots(snapshots).reversed().stream()
+                .map(StorageNames.Named::zxid)
+                .toList();
+    }
+
+    private long recovered() throws IOException {
+        return new Recovery(snapshots, logs, RecoveryOptions.DEFAULT)
+                .recover(new Histories.Collected())
+                .lastZxid();
+    }
+
+    @Test
+    void deletesNothingWhileTheNextLogFits() throws IOException {
+        leave(snapshots, 2 * LOG_BYTES);
+        leave(logs, 2 * LOG_BYTES);
+        log(61);
+        files.write(Histories.state(61, 3, 10));
+        assertThat(kept()).hasSize(8);
+        assertThat(background).isEmpty();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aSnapshotDeletesOnlyTheOldestFilesThatItMust() throws IOException {
+        leave(snapshots, LOG_BYTES + NEW_FILE_BYTES - 1);
+        files.write(Histories.state(61, 3, 10));
+        assertThat(kept()).containsExactly(10L, 20L, 30L, 40L, 50L, 60L, 61L);
+        assertThat(logs.list()).contains("log.1");
+        assertThat(warnings).singleElement().asString().contains("has deleted its oldest");
+    }
+
+    @Test
+    void aSnapshotMakesRoomWhileItGrows() throws IOException {
+        leave(snapshots, LOG_BYTES + 2 * NEW_FILE_BYTES);
+        files.write(Histories.state(61, 100, 10_000));
+        assertThat(kept()).containsExactly(40L, 50L, 60L, 61L);
+    }
+
+    @Test
+    void aLogWithSomeRoomDoesNotWait() throws IOException {
+        leave(logs, LOG_BYTES - 1);
+        log(61);
+        log(62);
+        assertThat(kept()).hasSize(7);
+        assertThat(background).hasSize(1);
+        background.getFirst().run();
+        assertThat(kept()).containsExactly(40L, 50L, 60L);
+    }
+
+    @Test
+    void aLogWithoutRoomDeletesBeforeItsWriteFails() throws IOException {
+        leave(logs, 0);
+        Histories.write(files.room().forLog(logs), new TxnLogOptions(0, 0, true), 61, 61);
+        assertThat(kept()).containsExactly(40L, 50L, 60L);
+        assertThat(recovered()).isEqualTo(61);
+    }
+
+    @Test
+    void keepsValidSnapshotsAndTheLogsThatSomebodyReads() throws IOException {
+        snapshots.corrupt("snapshot.32", 100, 1);
+        leave(logs, 0);
+        try (var _ = files.hold(15)) {
+            files.room().make(logs);
+        }
+        assertThat(kept()).containsExactly(30L, 40L, 50L, 60L);
+        assertThat(logs.list()).contains("log.b").doesNotContain("log.1");
+    }
+
+    @Test
+    void readsADamagedSnapshotAgainOnlyAfterTheNextSnapshot() throws IOException {
+        files.purge(3);
+        snapshots.corrupt("snapshot.32", 100, 1);
+        files.distrustVerified();
+        leave(snapshots, LOG_BYTES - 1);
+        files.write(Histories.state(61, 100, 10_000));
+        assertThat(damaged).hasSize(1);
+        files.write(Histories.state(62, 3, 10));
+        assertThat(damaged).hasSize(2);
+    }
+
+    @Test
+    void deletesNothingWhileARepairIsAwaited() throws IOException {
+        files.expectRepair(_ -> {});
+        leave(logs, 0);
+        files.room().make(logs);
+        assertThat(kept()).hasSize(7);
+    }
+
+    @Test
+    void deletesNothingWithoutOptions() throws IOException {
+        files.room().change(Optional.empty());
+        leave(logs, 0);
+        files.room().make(logs);
+        assertThat(kept()).hasSize(7);
+    }
+
+    @Test
+    void aFailedDeletionFailsNoWrite() throws IOException {
+        leave(snapshots, LOG_BYTES - 1);
+        snapshots.failOnceAfter(0);
+        assertThat(files.write(Histories.state(61, 3, 10))).isPositive();
+        assertThat(warnings).singleElement().asString().contains("cannot be deleted");
+    }
+
+    @Test
+    void knowsHowMuchItCouldFree() throws IOException {
+        DiskRoom.Unneeded unneeded = DiskRoom.unneeded(snapshots, logs, 3);
+        leave(snapshots, 0);
+        leave(logs, 0);
+        files.room().make(logs);
+        assertThat(snapshots.freeBytes() + (twoDisks ? logs.freeBytes() : 0))
+                .isEqualTo(unneeded.snapshotBytes() + unneeded.logBytes());
+    }
+}
