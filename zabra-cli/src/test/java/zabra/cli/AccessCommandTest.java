@@ -143,9 +143,9 @@ class AccessCommandTest {
         succeed("access apply ~/rules ~/1.cfg");
         assertThat(run("status -s @1").out())
                 .contains("[server-details-unknown]", "ask as an administrator")
-                .doesNotContain("[purge-off]");
+                .doesNotContain("[tls-off]");
         assertThat(run("status ~/1.cfg").out())
-                .contains("Access rules keep unauthorized clients from writing", "[purge-off]")
+                .contains("Access rules keep unauthorized clients from writing", "[tls-off]")
                 .doesNotContain("[server-details-unknown]", "[tree-open]");
         succeed("ensemble ~/1.cfg");
         assertThat(fail("ensemble lead 1 -s @2")).contains("only an administrator");

@@ -44,9 +44,10 @@ final class EnsembleConsoleTest {
                         + InProcessEnsemble.digest("ann")
                         + (sid == 1 ? ";" + InProcessEnsemble.digest("bob") : "");
         return sid == 3
-                ? List.of(administrators)
+                ? List.of(administrators, "autopurge.purgeInterval=0")
                 : List.of(
                         administrators,
+                        "autopurge.purgeInterval=0",
                         "console.port=" + servers.consolePort(sid),
                         "console.write=" + (sid == 1));
     }

@@ -5,7 +5,7 @@ import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
 import zabra.peer.limits.MemoryLimits;
 import zabra.server.config.ServerConfig;
-import zabra.server.run.SnapshotThread;
+import zabra.server.data.ServerStorage;
 import zabra.server.serving.ensemble.EnsembleMember;
 import zabra.server.serving.ports.ClientPorts;
 import zabra.server.serving.ports.HttpPorts;
@@ -23,7 +23,7 @@ record LiveParts(
         Peer peer,
         ClientListener listener,
         X509AuthProvider x509,
-        SnapshotThread snapshots,
+        ServerStorage storage,
         ClientPorts ports,
         HttpPorts pages,
         Optional<EnsembleMember> member) {
@@ -39,7 +39,7 @@ record LiveParts(
         if (peer.acls().provider(DigestAuthProvider.SCHEME) instanceof DigestAuthProvider digest) {
             digest.setSuperDigest(config.auth().superDigest());
         }
-        snapshots.changePurge(config.purge().retain(), config.purge().interval().toMillis());
+        storage.changePurge(config);
         ports.change(config.tls());
         pages.change(config);
         config.ensemble()

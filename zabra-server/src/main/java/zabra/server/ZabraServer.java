@@ -366,7 +366,7 @@ public final class ZabraServer implements AutoCloseable {
                 peer,
                 listener,
                 x509,
-                disks.snapshots(),
+                disks,
                 ports,
                 pages,
                 Optional.ofNullable(member));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,24 +19,27 @@ import zabra.storage.DelegatingDisk;
 import zabra.storage.Disk;
 import zabra.storage.FileSystemDisk;
 
-/** A start on a volume that old snapshots have filled. */
+/** A server on a volume that old snapshots have filled. */
 final class FullVolumeTest {
     private static final int SNAPSHOTS = 5;
+    private static final String OFF = "autopurge.purgeInterval=0";
 
     @TempDir private Path directory;
 
-    private static final class FullDisk extends DelegatingDisk {
-        FullDisk(Path path, boolean create) throws IOException {
+    private volatile boolean full;
+
+    private final class FillingDisk extends DelegatingDisk {
+        FillingDisk(Path path, boolean create) throws IOException {
             super(new FileSystemDisk(path, create));
         }
 
         @Override
         public long freeBytes() {
-            return 0;
+            return full ? 0 : Long.MAX_VALUE;
         }
     }
 
-    private ServerConfig config(int purgeHours) throws Exception {
+    private ServerConfig config(String purge) throws Exception {
         Path file =
                 Files.write(
                         directory.resolve("zoo.cfg"),
@@ -44,40 +48,78 @@ final class FullVolumeTest {
                                 "clientPort=2181",
                                 "admin.enableServer=false",
                                 "preAllocSize=64",
-                                "autopurge.purgeInterval=" + purgeHours));
+                                purge));
         return ConfigReader.of(Map.of(), new Properties())
                 .read(file, List.of())
-                .config()
+                .withFile()
                 .withClientPort(new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 3", "0, " + SNAPSHOTS})
-    void autopurgeMakesRoomBeforeTheThreadsStart(int purgeHours, int kept) throws Exception {
-        // Each start writes a snapshot, if there are new transactions.
+    private ServerEnvironment environment() {
+        return ServerEnvironment.system().withDisks(FillingDisk::new);
+    }
+
+    /** Each start writes a snapshot, if there are new transactions. */
+    private List<Path> writeSnapshots() throws Exception {
         for (int i = 0; i < SNAPSHOTS; i++) {
-            try (ZabraServer server = ZabraServer.start(config(0));
+            try (ZabraServer server = ZabraServer.start(config(OFF));
                     WireClient client = WireClient.open(server.clientPort())) {
                 assertThat(client.create("/" + i, 0)).isZero();
             }
         }
         Disk disk = new FileSystemDisk(directory.resolve("version-2"), false);
-        List<String> before =
-                disk.list().stream().filter(name -> name.startsWith("snapshot.")).toList();
-        assertThat(before).hasSize(SNAPSHOTS);
+        List<Path> snapshots =
+                disk.list().stream()
+                        .filter(name -> name.startsWith("snapshot."))
+                        .map(name -> Path.of(disk.describe(name)))
+                        .toList();
+        assertThat(snapshots).hasSize(SNAPSHOTS);
+        return snapshots;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 3", "autopurge.purgeInterval=1, 3", OFF + ", " + SNAPSHOTS})
+    void aStartMakesRoomBeforeTheThreadsStart(String purge, int kept) throws Exception {
+        List<Path> before = writeSnapshots();
+        full = true;
 
         try (ZabraServer server =
                         ZabraServer.start(
-                                config(purgeHours),
-                                ServerEnvironment.system().withDisks(FullDisk::new),
-                                _ ->
-                                        assertThat(before)
-                                                .filteredOn(name ->
-                                                        Files.exists(Path.of(disk.describe(name))))
-                                                .hasSize(kept));
+                                config(purge),
+                                environment(),
+                                _ -> assertThat(before).filteredOn(Files::exists).hasSize(kept));
                 WireClient client = WireClient.open(server.clientPort())) {
             assertThat(client.exists("/0")).isZero();
             assertThat(client.exists("/" + (SNAPSHOTS - 1))).isZero();
+        }
+    }
+
+    @Test
+    void aReloadTellsAnIntervalOfZeroFromNone() throws Exception {
+        ServerConfig unset = config("");
+        ServerConfig off = config(OFF);
+        assertThat(unset.isPurgeOff()).isFalse();
+        assertThat(off.isPurgeOff()).isTrue();
+        assertThat(
+                        unset.monitor()
+                                .source()
+                                .orElseThrow()
+                                .changedKeys(off.monitor().source().orElseThrow()))
+                .containsExactly("autopurge.purgeInterval");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', false", OFF + ", true"})
+    void aRunningServerMakesRoomBeforeItsLogGrows(String purge, boolean kept) throws Exception {
+        List<Path> before = writeSnapshots();
+
+        try (ZabraServer server = ZabraServer.start(config(purge), environment(), _ -> {})) {
+            assertThat(before).allMatch(Files::exists);
+            full = true;
+            try (WireClient client = WireClient.open(server.clientPort())) {
+                assertThat(client.create("/new", 0)).isZero();
+            }
+            assertThat(Files.exists(before.getFirst())).isEqualTo(kept);
         }
     }
 }

@@ -299,7 +299,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "a data disk is nearly full",
-            "Check the disk. Enlarge it, or remove old snapshots and logs with zabra purge."),
+            "Check the disk. If old snapshots and logs fill it, set autopurge.purgeInterval=1."
+                    + " Otherwise enlarge it."),
     CAPACITY_CERTIFICATE(
             "capacity-certificate",
             Scope.STATUS,
@@ -987,8 +988,8 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.BLOCKER,
             StopRule.BLOCKS,
-            "the disk has no room for a start. Only a warning if it lacks room for the next"
-                    + " snapshot and a whole log",
+            "the disk has no room for a start, even without the old files that the server would"
+                + " delete. Only a warning if it lacks room for the next snapshot and a whole log",
             "Make room: a server whose disk is full ends."),
     DATA_MEMORY(
             "data-memory",

@@ -30,10 +30,10 @@ public final class ConfigSource {
 
     /**
      * Adding or removing one of these keys counts as a change even with its default value, because
-     * the line itself affects the check of host names.
+     * the line itself affects the check of host names, or switches the purge off.
      */
-    private static final List<ConfigKey> CHECKS_NAMES_IF_SET =
-            List.of(TlsKeys.FIPS_MODE, TlsKeys.OF_SERVERS.names);
+    private static final List<ConfigKey> COUNTS_IF_SET =
+            List.of(TlsKeys.FIPS_MODE, TlsKeys.OF_SERVERS.names, StorageKeys.PURGE_INTERVAL);
 
     /** What the last accepted reading has found. See {@link Settings}. */
     record Reading(
@@ -112,6 +112,10 @@ public final class ConfigSource {
         return settings().get(BasicKeys.WATCH);
     }
 
+    boolean hasPurgeInterval() {
+        return given.containsKey(StorageKeys.PURGE_INTERVAL);
+    }
+
     private static String address(ClientPortOptions port) {
         boolean everywhere = !port.isListening() || port.isOnAllAddresses();
         return (everywhere ? "" : port.host()) + ":" + port.port();
@@ -161,7 +165,7 @@ public final class ConfigSource {
                     if (key instanceof Applied<?> known
                             && !text(key).equals(later.text(key))
                             && (!Objects.equals(value(known), later.value(known))
-                                    || (CHECKS_NAMES_IF_SET.contains(key)
+                                    || (COUNTS_IF_SET.contains(key)
                                             && given.containsKey(key)
                                                     != later.given.containsKey(key)))) {
                         changed.add(key.names().key());

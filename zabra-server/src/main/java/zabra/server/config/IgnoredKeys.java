@@ -135,7 +135,7 @@ final class IgnoredKeys {
                         + " enforce.auth.schemes",
                 "requireClientAuthScheme");
         add(
-                "ZooKeeper ignores it, too, and nothing is purged; to purge, write"
+                "ZooKeeper ignores it, too, and no regular purge runs; for that, write"
                         + " autopurge.purgeInterval",
                 "autopurge.purgeInteval");
     }

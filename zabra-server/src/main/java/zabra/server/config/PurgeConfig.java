@@ -6,7 +6,8 @@ import java.time.Duration;
  * Removal of old snapshots and logs.
  *
  * @param retain snapshots kept, at least 3
- * @param interval between two runs, the first at start; 0 for never
+ * @param interval between two runs, the first at start; 0 for none. See {@link
+ *     ServerConfig#isPurgeOff}
  */
 public record PurgeConfig(int retain, Duration interval) {
     public static final PurgeConfig DEFAULT = StorageKeys.purge(new Settings());

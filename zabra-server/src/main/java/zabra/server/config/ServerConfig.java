@@ -90,6 +90,15 @@ public record ServerConfig(
                 .toList();
     }
 
+    /**
+     * Whether the server deletes no old snapshots and logs, even on a full disk. An interval of 0
+     * means that, unless {@link LoadedConfig#withFile} shows that nobody has set it.
+     */
+    public boolean isPurgeOff() {
+        return purge.interval().isZero()
+                && monitor.source().map(ConfigSource::hasPurgeInterval).orElse(true);
+    }
+
     public ServerConfig withTls(TlsConfig changed) {
         return with(changed, ensemble);
     }

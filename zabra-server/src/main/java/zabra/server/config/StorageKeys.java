@@ -38,7 +38,10 @@ final class StorageKeys {
                     .provedBy(START)
                     .means(
                             "time between purges of old snapshots and logs: hours, or a number with"
-                                    + " `ms`, `s`, `m`, `h` or `d`; 0: no purge");
+                                    + " `ms`, `s`, `m`, `h` or `d`. Without this key, the server"
+                                    + " deletes them only [when a disk runs"
+                                    + " short](operations.md#disks). If you set 0, it never deletes"
+                                    + " them");
     static final Applied<Integer> PURGE_RETAIN =
             KEYS.plain(
                             "autopurge.snapRetainCount",
@@ -66,7 +69,8 @@ final class StorageKeys {
                     .live()
                     .provedBy(START)
                     .means(
-                            "a snapshot starts after half to all of this number of transactions. If"
+                            "a snapshot starts after half to all of this number of transactions,"
+                                + " without the [refused writes](sizing.md#heap-disk-and-cores). If"
                                 + " snapshots take long, the server waits between them so that they"
                                 + " use a fifth of the time; it waits a minute at most, or until"
                                 + " `snapSizeLimitInKb`");

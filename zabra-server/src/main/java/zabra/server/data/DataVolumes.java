@@ -1,6 +1,5 @@
 package zabra.server.data;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,16 +13,16 @@ import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.storage.DirectoryLock;
 import zabra.storage.Disk;
+import zabra.storage.DiskRoom;
 import zabra.storage.DurableFiles;
 import zabra.storage.FailureText;
+import zabra.storage.FileSystemDisk;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
 
 /** What a start needs of the file systems of its data: room, locks, and a sync of directories. */
 public final class DataVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(DataVolumes.class);
-
-    private static final long NEW_LOG_BYTES = 4L << 20;
 
     private DataVolumes() {}
 
@@ -46,9 +45,9 @@ public final class DataVolumes {
                 if (isFull(existing)) {
                     warnings.accept(
                             existing
-                                    + ": the volume is full. Make room, or set"
-                                    + " autopurge.purgeInterval=1 to delete old snapshots and logs"
-                                    + " at the start");
+                                    + ": the volume is full. Make room. A start deletes old"
+                                    + " snapshots and logs by itself, unless you have set"
+                                    + " autopurge.purgeInterval=0");
                 }
             }
         }
@@ -58,19 +57,36 @@ public final class DataVolumes {
      * Why a start could not write its snapshot, or begin its log. A log file is sparse, so it needs
      * room only for its first transactions.
      *
+     * @param config says which files the server would delete; without it, they count as needed
      * @return completes "Only "; empty if the volumes have room
      */
-    public static Optional<String> lackOfRoom(DataDirs dirs, long snapshotBytes) {
-        return lackOfRoom(dirs.snapshotFiles(), snapshotBytes + NEW_LOG_BYTES)
-                .or(() -> lackOfRoom(dirs.logFiles(), NEW_LOG_BYTES));
+    public static Optional<String> lackOfRoom(
+            DataDirs dirs, Optional<ServerConfig> config, long snapshotBytes) {
+        return lackOfRoom(dirs, config, snapshotBytes + DiskRoom.BYTES_MIN, DiskRoom.BYTES_MIN);
     }
 
-    /** The same for one directory, and any number of bytes. */
-    public static Optional<String> lackOfRoom(Path directory, long neededBytes) {
-        // Unlike FileStore, File reads no mount table. After an error, its total is 0.
-        File volume = new File(directory.toString());
-        long free = volume.getUsableSpace();
-        return free >= neededBytes || volume.getTotalSpace() == 0
+    /** The same for any number of bytes in each of the two directories. */
+    public static Optional<String> lackOfRoom(
+            DataDirs dirs, Optional<ServerConfig> config, long forSnapshots, long forLogs) {
+        Optional<Integer> retain =
+                config.filter(known -> !known.isPurgeOff()).map(known -> known.purge().retain());
+        return lackOfRoom(dirs, retain, dirs.snapshotFiles(), forSnapshots)
+                .or(() -> lackOfRoom(dirs, retain, dirs.logFiles(), forLogs));
+    }
+
+    private static Optional<String> lackOfRoom(
+            DataDirs dirs, Optional<Integer> retain, Path directory, long neededBytes) {
+        long free;
+        try {
+            free = FileSystemDisk.freeBytes(directory);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+        return free >= neededBytes
+                        || free
+                                        + retain.map(count -> unneededBytes(dirs, count, directory))
+                                                .orElse(0L)
+                                >= neededBytes
                 ? Optional.empty()
                 : Optional.of(
                         (free >> 20)
@@ -79,6 +95,25 @@ public final class DataVolumes {
                                 + "; a new snapshot and a new log take up to "
                                 + (neededBytes >> 20)
                                 + " MB. Make room");
+    }
+
+    /** What the server could free on the file system of a directory; 0 if that is unknown. */
+    private static long unneededBytes(DataDirs dirs, int retain, Path directory) {
+        try {
+            DiskRoom.Unneeded unneeded =
+                    DiskRoom.unneeded(
+                            new FileSystemDisk(dirs.snapshotFiles(), false),
+                            new FileSystemDisk(dirs.logFiles(), false),
+                            retain);
+            return (sharesVolume(directory, dirs.snapshotFiles()) ? unneeded.snapshotBytes() : 0)
+                    + (sharesVolume(directory, dirs.logFiles()) ? unneeded.logBytes() : 0);
+        } catch (IOException | StorageException e) {
+            return 0;
+        }
+    }
+
+    private static boolean sharesVolume(Path one, Path other) throws IOException {
+        return one.equals(other) || Files.getFileStore(one).equals(Files.getFileStore(other));
     }
 
     private static boolean isFull(Path directory) {
@@ -101,50 +136,37 @@ public final class DataVolumes {
     }
 
     /**
-     * Does the first automatic purge before the server writes anything, if a volume lacks the room
-     * for a snapshot and a log. Otherwise that purge runs in the background, because it reads
-     * snapshots. Like {@code zabra purge}, it needs no lock: the lock file needs room, too.
+     * Deletes the oldest files before the server writes anything, if a volume lacks the room for a
+     * start. The running server frees the room for its snapshot and its log. Like {@code zabra
+     * purge}, this needs no lock: the lock file needs room, too.
      */
     public static void makeRoom(ServerConfig config, DiskFactory disks) {
         DataDirs dirs = config.dirs();
-        if (config.purge().interval().isZero()
-                || !directories(dirs).stream().allMatch(Files::isDirectory)) {
+        if (config.isPurgeOff() || !directories(dirs).stream().allMatch(Files::isDirectory)) {
             return;
         }
         try {
             Disk snapshots = disks.open(dirs.snapshotFiles(), false);
             Disk logs =
                     directories(dirs).size() == 1 ? snapshots : disks.open(dirs.logFiles(), false);
-            long needed =
-                    2 * largestSnapshot(snapshots) + config.storage().log().preallocateBytes();
-            if (Math.min(snapshots.freeBytes(), logs.freeBytes()) >= needed
+            if (Math.min(snapshots.freeBytes(), logs.freeBytes()) >= DiskRoom.BYTES_MIN
                     || OwnerProcess.of(dirs).isPresent()) {
                 return;
             }
             DirectoryIdentity.verify(dirs, config.identity());
-            int deleted =
-                    new Snapshots(
-                                    snapshots,
-                                    logs,
-                                    config.storage().compression(),
-                                    config.tree().tree().digest())
-                            .purge(config.purge().retain());
-            LOG.warn(
-                    "The server of {} has little room. Purged {} old files before the start",
-                    dirs.data(),
-                    deleted);
+            DiskRoom room = new Snapshots(snapshots, logs, config.storage().compression()).room();
+            room.change(
+                    Optional.of(
+                            new DiskRoom.Options(
+                                    config.purge().retain(),
+                                    DiskRoom.BYTES_MIN,
+                                    Runnable::run,
+                                    LOG::warn,
+                                    LOG::warn)));
+            room.make(snapshots);
+            room.make(logs);
         } catch (IOException | StorageException e) {
             LOG.warn("Old files cannot be purged before the start: {}", FailureText.of(e));
         }
-    }
-
-    private static long largestSnapshot(Disk snapshots) throws IOException {
-        long largest = 0;
-        for (String name : snapshots.list()) {
-            if (name.startsWith("snapshot.")) {
-                largest = Math.max(largest, snapshots.size(name));
-            }
-        }
-        return largest;
     }
 }

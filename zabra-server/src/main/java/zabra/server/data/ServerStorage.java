@@ -108,13 +108,14 @@ public final class ServerStorage {
         snapshotDisk = disk(config.dirs().snapshotFiles());
         boolean oneDirectory = config.dirs().logFiles().equals(config.dirs().snapshotFiles());
         logDisk = oneDirectory ? snapshotDisk : disk(config.dirs().logFiles());
-        epochs = new EpochFiles(snapshotDisk);
-        memberships = new MembershipFiles(snapshotDisk);
+        boolean digests = config.tree().tree().digest();
+        files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
+        epochs = new EpochFiles(files.room().forLog(snapshotDisk));
+        memberships = new MembershipFiles(files.room().forLog(snapshotDisk));
         chunks = HeapLayout.ofThisJvm();
         // A seed that clients cannot know: names cannot be made to collide.
         seed = ThreadLocalRandom.current().nextLong();
         tree = emptyTree();
-        boolean digests = config.tree().tree().digest();
         Path data = config.dirs().data();
         Disk home = Files.isWritable(data) ? disk(data) : snapshotDisk;
 
@@ -124,7 +125,6 @@ public final class ServerStorage {
                         logDisk,
                         disk(config.dirs().log()),
                         ExclusionFile.restrict(config.storage().recovery(), snapshotDisk));
-        files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
         snapshots =
                 new SnapshotThread(
                         files,
@@ -136,12 +136,13 @@ public final class ServerStorage {
         watched.refuseWriter();
         recovered = recoverOrAwaitRepair(recovery, replaced, watched, events);
         watched.acceptOwnChanges();
+        changePurge(config);
         replaced.finishLater();
         durable.set(recovered.lastZxid());
         countSetAside();
         TxnLog log =
                 new TxnLog(
-                        logDisk,
+                        files.room().forLog(logDisk),
                         config.storage().log(),
                         files.logListener(config.storage().recovery()));
         journal =
@@ -365,6 +366,18 @@ public final class ServerStorage {
 
     public SnapshotThread snapshots() {
         return snapshots;
+    }
+
+    /** Applies the keys of the purge, which also decide what a disk that runs short loses. */
+    public void changePurge(ServerConfig next) {
+        int retain = next.purge().retain();
+        long logBytes = next.storage().log().preallocateBytes();
+        snapshots.changePurge(retain, next.purge().interval().toMillis());
+        files.room()
+                .change(
+                        next.isPurgeOff()
+                                ? Optional.empty()
+                                : Optional.of(snapshots.roomOptions(retain, logBytes)));
     }
 
     /** Where the snapshot of this transaction is, once it is written. */

@@ -16,6 +16,7 @@ import zabra.peer.port.SnapshotPort;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.ImageReleasedException;
 import zabra.protocol.snapshot.StateImage;
+import zabra.storage.DiskRoom;
 import zabra.storage.PageCache;
 import zabra.storage.Snapshots;
 
@@ -265,6 +266,18 @@ public final class SnapshotThread implements SnapshotPort, Executor {
                     e.toString(),
                     purgeIntervalMillis / 1000);
         }
+    }
+
+    /**
+     * Options with which this thread deletes files for the log, and which report as a purge does.
+     */
+    public DiskRoom.Options roomOptions(int retain, long logBytes) {
+        return new DiskRoom.Options(retain, logBytes, this, this::warnOfRoom, this::damaged);
+    }
+
+    private void warnOfRoom(String warning) {
+        stats.filesChanged();
+        LOG.warn(warning);
     }
 
     private void damaged(String snapshot) {

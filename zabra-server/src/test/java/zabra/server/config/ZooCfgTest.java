@@ -144,7 +144,7 @@ class ZooCfgTest {
         assertThat(reading("autopurge.purgeInteval=12").warnings())
                 .containsExactly(
                         "zoo.cfg:3: autopurge.purgeInteval has no effect: ZooKeeper ignores it,"
-                                + " too, and nothing is purged; to purge, write"
+                                + " too, and no regular purge runs; for that, write"
                                 + " autopurge.purgeInterval");
     }
 

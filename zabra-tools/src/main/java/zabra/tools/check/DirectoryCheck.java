@@ -407,9 +407,8 @@ final class DirectoryCheck {
         long logBytes =
                 config.map(known -> known.storage().log().preallocateBytes()).orElse(64L << 20);
         long soon = 2 * snapshotBytes + logBytes;
-        Optional<String> now = DataVolumes.lackOfRoom(dirs, snapshotBytes);
-        now.or(() -> DataVolumes.lackOfRoom(dirs.snapshotFiles(), soon))
-                .or(() -> DataVolumes.lackOfRoom(dirs.logFiles(), soon))
+        Optional<String> now = DataVolumes.lackOfRoom(dirs, config, snapshotBytes);
+        now.or(() -> DataVolumes.lackOfRoom(dirs, config, soon, soon))
                 .map(lack ->
                         FindingKind.DATA_SPACE.found(
                                 "Only " + lack + ".", "A server whose disk is full ends."))

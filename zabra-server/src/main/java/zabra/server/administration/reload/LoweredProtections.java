@@ -34,7 +34,7 @@ final class LoweredProtections {
                         + after.requests().frameBytesMax()
                         + " bytes will close its connection.");
         all.add(
-                !before.purge().interval().isZero() && after.purge().interval().isZero(),
+                !before.isPurgeOff() && after.isPurgeOff(),
                 "Nothing will delete old snapshots and logs any more.");
         all.add(
                 !before.monitor().administrators().isEmpty()

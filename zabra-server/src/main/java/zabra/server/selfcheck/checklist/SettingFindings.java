@@ -27,10 +27,11 @@ final class SettingFindings {
                             "The log is not synced, so a power failure loses acknowledged"
                                     + " writes."));
         }
-        if (config.purge().interval().isZero()) {
+        if (config.isPurgeOff()) {
             found.add(
                     FindingKind.PURGE_OFF.found(
-                            "Nothing deletes old snapshots and logs, so the disk fills up."));
+                            "autopurge.purgeInterval is 0, so nothing deletes old snapshots and"
+                                    + " logs, and the disk fills up."));
         }
         boolean plainServers = config.ensemble().filter(SettingFindings::isPlain).isPresent();
         if (takesPlainClients(config) || plainServers) {

@@ -287,7 +287,10 @@ public final class NextStart {
 
     private Optional<Finding> checkData() throws IOException {
         StartTrial.refuse(
-                DataVolumes.lackOfRoom(running.dirs(), storage.tree().snapshotBytes())
+                DataVolumes.lackOfRoom(
+                                running.dirs(),
+                                Optional.of(present.get()),
+                                storage.tree().snapshotBytes())
                         .map(lack -> "only " + lack));
         if (!status.isServing()) {
             return Optional.of(
