@@ -60,7 +60,7 @@ add_drop_ins() {
 "WorkingDir":"/app","Env":[$paths,$admin,"ZOOCFGDIR=/conf",
 "ZOO_CONF_DIR=/conf","ZOO_DATA_DIR=/data","ZOO_DATA_LOG_DIR=/datalog","ZOO_LOG_DIR=/logs",
 "ZOO_TICK_TIME=2000","ZOO_INIT_LIMIT=5","ZOO_SYNC_LIMIT=2","ZOO_MAX_CLIENT_CNXNS=60",
-"ZOO_AUTOPURGE_PURGEINTERVAL=0","ZOO_AUTOPURGE_SNAPRETAINCOUNT=3","ZOO_STANDALONE_ENABLED=true","ZOO_ADMINSERVER_ENABLED=true"],
+"ZOO_AUTOPURGE_SNAPRETAINCOUNT=3","ZOO_STANDALONE_ENABLED=true","ZOO_ADMINSERVER_ENABLED=true"],
 $ports,"Volumes":{"/data":{},"/datalog":{},"/logs":{}},
 "Entrypoint":["/docker-entrypoint.sh"],"Cmd":["zkServer.sh","start-foreground"]
 CONFIG

@@ -46,7 +46,7 @@ if [ ! -f "$conf/zoo.cfg" ]; then
     key syncLimit "${ZOO_SYNC_LIMIT:-2}"
     key maxClientCnxns "${ZOO_MAX_CLIENT_CNXNS:-60}"
     key autopurge.snapRetainCount "${ZOO_AUTOPURGE_SNAPRETAINCOUNT:-3}"
-    key autopurge.purgeInterval "${ZOO_AUTOPURGE_PURGEINTERVAL:-0}"
+    purge_interval "${ZOO_AUTOPURGE_PURGEINTERVAL:-}"
     key standaloneEnabled "${ZOO_STANDALONE_ENABLED:-true}"
     key admin.enableServer "${ZOO_ADMINSERVER_ENABLED:-true}"
     servers

@@ -64,6 +64,11 @@ key() {
     keys+=("$1=$value$rest")
 }
 
+# purge_interval HOURS: no line for an empty value, because 0 would keep the server from making room on a full disk.
+purge_interval() {
+    [ -z "$1" ] || key autopurge.purgeInterval "$1"
+}
+
 # write_config FILE [FIRST LINE]: all keys so far, in one step.
 write_config() {
     mkdir -p "${1%/*}"

@@ -150,7 +150,7 @@ settings_of_zoo_cfg() {
     key maxSessionTimeout "$ZOO_MAX_SESSION_TIMEOUT"
     key preAllocSize "$ZOO_PRE_ALLOC_SIZE"
     key snapCount "$ZOO_SNAPCOUNT"
-    key autopurge.purgeInterval "$ZOO_AUTOPURGE_INTERVAL"
+    purge_interval "$ZOO_AUTOPURGE_INTERVAL"
     key autopurge.snapRetainCount "$ZOO_AUTOPURGE_RETAIN_COUNT"
     key 4lw.commands.whitelist "$ZOO_4LW_COMMANDS_WHITELIST"
     key reconfigEnabled "$(truth "$ZOO_RECONFIG_ENABLED")"

@@ -54,7 +54,7 @@ final class BitnamiImageTest {
                 .containsEntry("maxSessionTimeout", "40000")
                 .containsEntry("preAllocSize", "65536")
                 .containsEntry("snapCount", "100000")
-                .containsEntry("autopurge.purgeInterval", "0")
+                .doesNotContainKey("autopurge.purgeInterval")
                 .containsEntry("autopurge.snapRetainCount", "3")
                 .containsEntry("4lw.commands.whitelist", "srvr, mntr")
                 .containsEntry("reconfigEnabled", "false")

@@ -44,7 +44,7 @@ final class OfficialImageTest {
                 .containsEntry("initLimit", "5")
                 .containsEntry("syncLimit", "2")
                 .containsEntry("maxClientCnxns", "60")
-                .containsEntry("autopurge.purgeInterval", "0")
+                .doesNotContainKey("autopurge.purgeInterval")
                 .containsEntry("autopurge.snapRetainCount", "3")
                 .containsEntry("admin.enableServer", "true")
                 .doesNotContainKeys("clientPort", "4lw.commands.whitelist");
