@@ -462,12 +462,11 @@ final class RestorePlanTest {
     @ValueSource(
             strings = {
                 "--plan",
-                "--replace",
-                "--replace --mode exact",
+                "--replace --yes",
+                "--replace --mode exact --yes",
                 "--replace --mode exact --dry-run"
             })
-    void anotherClusterIsTheFirstAndTheLastWarningAndStopsNoScript(String options)
-            throws IOException {
+    void anotherClusterIsTheFirstAndTheLastWarning(String options) throws IOException {
         Path staging = member("staging", "/s", 3);
         Files.writeString(staging.resolve("cluster"), "staging\n");
         Files.writeString(one.resolve("cluster"), "prod\n");
@@ -480,6 +479,18 @@ final class RestorePlanTest {
         assertThat(List.of(lines.getFirst(), lines.getLast()))
                 .allMatch(line -> line.matches("warning: .*ANOTHER CLUSTER.* staging,.* prod"));
         assertThat(lines.get(1)).startsWith("This discards all data of this server");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--replace", "--replace --mode exact"})
+    void aScriptNeedsAYesForAnotherCluster(String options) throws IOException {
+        Path staging = member("staging", "/s", 3);
+        Files.writeString(staging.resolve("cluster"), "staging\n");
+        Files.writeString(one.resolve("cluster"), "prod\n");
+
+        Run run = restore(one, (options + " --from " + archiveOf(staging)).split(" ", -1));
+
+        assertThat(refused(run)).contains("Nothing was changed", "--yes");
     }
 
     @Test

@@ -459,8 +459,7 @@ final class FollowerTest {
     @Test
     void aServerWithoutDataStoresThatItMayVoteAndThenServes() {
         ScriptedLeader first =
-                new ScriptedLeader(
-                        PeerOptions.defaults(Members.TICK), new ZabState(-1, 0, 0, 0, true));
+                new ScriptedLeader(PeerOptions.defaults(Members.TICK), new ZabState(-1, 0, 0, 0));
         first.offer(1, false);
         first.sendState(ScriptedLeader.state(Zxid.of(1, 1), creation("/a")));
         first.establish(false);

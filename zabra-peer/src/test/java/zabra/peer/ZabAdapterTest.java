@@ -389,7 +389,7 @@ final class ZabAdapterTest {
 
     @Test
     void aServerWithoutDataServesReadersOnceItHasACopy() {
-        start(DEFAULTS, new ZabState(-1, 0, 0, 0, true));
+        start(DEFAULTS, new ZabState(-1, 0, 0, 0));
         leader.pass(2 * Members.TICK);
         assertThat(peer.isReadOnly()).isFalse();
         leader.offer(1, true);

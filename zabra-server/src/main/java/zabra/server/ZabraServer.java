@@ -69,6 +69,7 @@ import zabra.server.selfcheck.metrics.ChartSamples;
 import zabra.server.selfcheck.metrics.LiveServerStatus;
 import zabra.server.selfcheck.verdict.MemberProbes;
 import zabra.server.selfcheck.verdict.OpenFindings;
+import zabra.server.selfcheck.verdict.SingleServers;
 import zabra.server.serving.ensemble.ClientRebalancer;
 import zabra.server.serving.ensemble.ConfigFileUpdater;
 import zabra.server.serving.ensemble.EnsembleMember;
@@ -560,6 +561,13 @@ public final class ZabraServer implements AutoCloseable {
         ports.open(listener, peer.isServing());
         ports.whenMoved(connected::review);
         config.ensemble().ifPresent(ensemble -> followMembers(ensemble, beans));
+        if (disks.isEmpty()) {
+            parts.push(
+                    new SingleServers(
+                            disks::isEmpty,
+                            probes::singleServersWithData,
+                            peer.replica().member()::singleServers));
+        }
         forecast.start();
         parts.push(forecast);
         heap.start();

@@ -3,56 +3,24 @@ package zabra.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.fixtures.OwnPorts;
-import zabra.server.config.ConfigReader;
-import zabra.storage.DirectoryLock;
 import zabra.storage.StorageException;
 
 /** Real servers whose files have flipped bits, or whose log is lost. */
 @Tag("slow")
 @Timeout(120)
-final class DamagedFilesTest {
-    @TempDir private Path directory;
-    private final Map<Integer, ZabraServer> servers = new TreeMap<>();
-    private final List<String> settings =
-            new ArrayList<>(
-                    List.of(
-                            "tickTime=500",
-                            "initLimit=20",
-                            "syncLimit=20",
-                            "preAllocSize=64",
-                            "admin.enableServer=false",
-                            "4lw.commands.whitelist=*",
-                            "db.autocreate=agreed"));
-    private List<Integer> ports;
-
-    @AfterEach
-    void stop() {
-        servers.values().forEach(ZabraServer::close);
-    }
-
+final class DamagedFilesTest extends RealMembers {
     @ParameterizedTest
     @CsvSource({"1, log., 3", "3, snapshot., 3", "4, log., 4"})
     void aDamagedMemberCopiesTheStateOfTheLeader(int sid, String prefix, int count)
@@ -116,10 +84,9 @@ final class DamagedFilesTest {
         awaitServing(6);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aServerThatNoQuorumCanRepairDoesNotStart(int count) throws Exception {
-        begin(count);
+    @Test
+    void aDamagedSingleServerDoesNotStart() throws Exception {
+        begin(1);
         stop();
         flip(1, "log.");
         assertThatThrownBy(() -> start(1))
@@ -129,16 +96,13 @@ final class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void withoutAgreedOneOfTwoVotersCopiesTheDataAfterItsFilesAreMovedAside(int sid)
-            throws Exception {
-        settings.remove("db.autocreate=agreed");
+    void aDamagedOneOfTwoVotersCopiesTheOther(int sid) throws Exception {
         begin(2);
-        servers.get(sid).close();
+        stop();
         flip(sid, "log.");
-        assertThatThrownBy(() -> start(sid)).hasMessageContaining("data directory aside");
 
-        Files.move(data(sid), directory.resolve("aside"));
-        start(sid);
+        start(1);
+        start(2);
 
         assertHasData(1);
         assertHasData(2);
@@ -191,7 +155,8 @@ final class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void ifNoServerHasItsLogTheAdviceLetsThemGoOn(int count) throws Exception {
+    void withAgreedOnlyAPersonLetsServersGoOnWithoutTheirLogs(int count) throws Exception {
+        settings.add("db.autocreate=agreed");
         begin(count);
         stop();
         for (int sid = 1; sid <= count; sid++) {
@@ -209,8 +174,7 @@ final class DamagedFilesTest {
     }
 
     @Test
-    void withoutAgreedTheStatusReportsALostLogUntilTheOperatorHasLooked() throws Exception {
-        settings.remove("db.autocreate=agreed");
+    void theStatusReportsALostLogUntilTheOperatorHasLooked() throws Exception {
         begin(1);
         stop();
         loseLog(1);
@@ -226,7 +190,6 @@ final class DamagedFilesTest {
 
     @Test
     void anOldLogThatComesBackIsNotReplayedOnAnotherHistory() throws Exception {
-        settings.remove("db.autocreate=agreed");
         begin(1);
         stop();
         Path old = Files.move(data(1).resolve("log.1"), directory.resolve("old"));
@@ -241,122 +204,5 @@ final class DamagedFilesTest {
         Files.move(old, data(1).resolve("log.1"), StandardCopyOption.REPLACE_EXISTING);
 
         assertThatThrownBy(() -> start(1)).hasMessageContaining("Keep both logs");
-    }
-
-    private void loseLog(int sid) throws IOException {
-        for (String name : files(sid, "log.").keySet()) {
-            Files.delete(data(sid).resolve(name));
-        }
-    }
-
-    /** Starts up to three voters and an observer, and writes some znodes. */
-    private void begin(int count) throws Exception {
-        ports = OwnPorts.next(18);
-        for (int sid = 1; count > 1 && sid <= count; sid++) {
-            settings.add(line(sid));
-        }
-        for (int sid = 1; sid <= count; sid++) {
-            start(sid);
-        }
-        for (int sid : servers.keySet()) {
-            awaitServing(sid);
-        }
-        try (WireClient client = WireClient.open(ports.getFirst())) {
-            for (int i = 0; i < 20; i++) {
-                assertThat(client.create("/" + i, "data")).isZero();
-            }
-        }
-        for (int sid : servers.keySet()) {
-            assertHasData(sid);
-        }
-    }
-
-    private String line(int sid) {
-        return "server.%d=127.0.0.1:%d:%d%s"
-                .formatted(
-                        sid, ports.get(sid + 5), ports.get(sid + 11), sid == 4 ? ":observer" : "");
-    }
-
-    private Path data(int sid) {
-        return directory.resolve(sid + "/version-2");
-    }
-
-    private void start(int sid) throws Exception {
-        start(sid, settings);
-    }
-
-    private void start(int sid, List<String> lines) throws Exception {
-        Path home = Files.createDirectories(data(sid).getParent());
-        Files.writeString(home.resolve("myid"), sid + "\n");
-        servers.put(
-                sid,
-                ZabraServer.start(
-                        ConfigReader.of(Map.of(), new Properties())
-                                .read(
-                                        Files.write(home.resolve("zoo.cfg"), lines),
-                                        List.of(
-                                                "dataDir=" + home,
-                                                "clientPort=" + ports.get(sid - 1)))
-                                .config()));
-    }
-
-    private void assertHasData(int sid) throws Exception {
-        awaitServing(sid);
-        try (WireClient client = WireClient.open(ports.get(sid - 1))) {
-            assertThat(client.get("/19")).isEqualTo("data");
-        }
-    }
-
-    /** The content of the files with this prefix, without the lock. */
-    private Map<String, String> files(int sid, String prefix) throws IOException {
-        Map<String, String> found = new TreeMap<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(data(sid), prefix + "*")) {
-            for (Path file : files) {
-                if (!file.endsWith(DirectoryLock.NAME)) {
-                    found.put(
-                            file.getFileName().toString(),
-                            Files.readString(file, StandardCharsets.ISO_8859_1));
-                }
-            }
-        }
-        return found;
-    }
-
-    /** A second call undoes the first. */
-    private void flip(int sid, String prefix) throws IOException {
-        Map<String, String> files = files(sid, prefix);
-        assertThat(files).isNotEmpty();
-        for (String name : files.keySet()) {
-            try (RandomAccessFile file =
-                    new RandomAccessFile(data(sid).resolve(name).toFile(), "rw")) {
-                file.seek(50);
-                int old = file.read();
-                file.seek(50);
-                file.write(old ^ 1);
-            }
-        }
-    }
-
-    private String word(int sid, String word) throws IOException {
-        try (WireClient client = new WireClient(ports.get(sid - 1))) {
-            client.send(word);
-            return client.readAll();
-        }
-    }
-
-    private long metric(int sid, String name) throws IOException {
-        return Long.parseLong(
-                word(sid, "mntr").replaceFirst("(?s).*zk_" + name + "\t(\\d+).*", "$1"));
-    }
-
-    private void awaitServing(int sid) throws Exception {
-        await(() -> word(sid, "isro").equals("rw"));
-    }
-
-    private static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            assertThat(Thread.interrupted()).as("timed out").isFalse();
-            LockSupport.parkNanos(10_000_000);
-        }
     }
 }

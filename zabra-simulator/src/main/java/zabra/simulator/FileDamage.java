@@ -6,8 +6,8 @@ import zabra.simulator.machine.Machine;
 import zabra.simulator.world.Dice;
 
 /**
- * Damages the files of stopped servers, beside the usual faults. Only one server is damaged at a
- * time, so every rule must hold.
+ * Damages the files of stopped servers, beside the usual faults. The damaged servers are never a
+ * quorum, so every rule must hold.
  */
 final class FileDamage {
     private static final long PAUSE_MILLIS_MAX = 3_000;
@@ -41,8 +41,7 @@ final class FileDamage {
         for (long at = 0; at < faultyMillis; at += dice.between(1L, PAUSE_MILLIS_MAX)) {
             runUntil.accept(at);
             Machine machine = decaying == null ? dice.pick(machines) : decaying;
-            if (machine.isUp()
-                    && machines.stream().noneMatch(each -> each.corruption().awaitsRepair())) {
+            if (machine.isUp() && !machine.corruption().awaitsRepair() && isBearable(machine)) {
                 damage(machine);
                 machine.start();
                 if (dice.oneIn(2)) {
@@ -52,13 +51,19 @@ final class FileDamage {
         }
     }
 
+    /** A machine that is a quorum refuses flipped bits, and the operator restores them. */
+    private boolean isBearable(Machine machine) {
+        return machine.mayLoseData(machines)
+                || (decaying != null && Machine.areFirstQuorum(List.of(machine)));
+    }
+
     private void damage(Machine machine) {
         String prefix = dice.oneIn(4) ? "snapshot." : "log.";
         if (decaying != null) {
             flipBit(machine, prefix);
         } else if (onlyDirectories || dice.oneIn(4)) {
             loseDirectory(machine);
-        } else if (dice.oneIn(4) && machine.isDispensable()) {
+        } else if (dice.oneIn(4)) {
             machine.replaceDisk();
         } else {
             machine.crash();
@@ -67,7 +72,7 @@ final class FileDamage {
     }
 
     private void loseDirectory(Machine machine) {
-        if (!machine.hasTwoDirectories() || !machine.isDispensable()) {
+        if (!machine.hasTwoDirectories()) {
             machine.crash();
         } else if (dice.oneIn(4)) {
             machine.loseDataDirectory();

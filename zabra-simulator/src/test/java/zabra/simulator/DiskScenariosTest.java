@@ -2,7 +2,6 @@ package zabra.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,19 +45,14 @@ final class DiskScenariosTest {
 
     /** The server without its log has the highest epoch, and would win the election. */
     @Test
-    void aServerWithoutItsLogDoesNotLeadTheOthersAway() throws IOException {
+    void aServerWithoutItsLogDoesNotLeadTheOthersAway() {
         Machine first = ensemble.leader();
         Machine second = ensemble.follower(0);
         Machine third = ensemble.follower(1);
         first.kill();
         ensemble.await("the others elect", () -> second.isLeading() || third.isLeading());
         ensemble.serving().killAll();
-        for (String name : second.logDisk().list()) {
-            if (name.startsWith("log.")) {
-                second.logDisk().delete(name);
-            }
-        }
-        second.corruption().filesLost();
+        LostDataScenariosTest.loseLog(second);
 
         ensemble.start(first, second);
         ensemble.run(30_000);

@@ -54,7 +54,8 @@ class PlantedMemberBugsTest {
                                 vote.version(),
                                 "server.1=a:1:2:participant;a:3\nversion=0",
                                 null,
-                                vote.marks());
+                                vote.marks(),
+                                vote.ensembleId());
                     }
                 };
         found(silent)

@@ -10,7 +10,9 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.RareBranch;
 import zabra.protocol.quorum.QuorumMessage;
@@ -28,8 +30,8 @@ import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
 
 /**
- * Three simulated voters whose faults a test chooses. All rules of the simulator are checked. The
- * seed only varies small things, such as the delays of disks and packets.
+ * Simulated voters, usually three, whose faults a test chooses. All rules of the simulator are
+ * checked. The seed only varies small things, such as the delays of disks and packets.
  */
 class ScriptedEnsemble extends TamperedLinks {
     /** The number of transactions in an epoch. */
@@ -65,6 +67,20 @@ class ScriptedEnsemble extends TamperedLinks {
             MemberOptions sessions,
             boolean shortOfMemory,
             MachineOptions.WriterLimits writer) {
+        this(seed, 3, sessions, shortOfMemory, writer);
+    }
+
+    static ScriptedEnsemble ofVoters(long seed, int voters) {
+        return new ScriptedEnsemble(
+                seed, voters, MemberOptions.DEFAULT, false, MachineOptions.WriterLimits.REAL);
+    }
+
+    private ScriptedEnsemble(
+            long seed,
+            int voters,
+            MemberOptions sessions,
+            boolean shortOfMemory,
+            MachineOptions.WriterLimits writer) {
         // A leader keeps two transactions in memory, so a learner that lags far gets a snapshot.
         MachineOptions options =
                 new MachineOptions(
@@ -78,7 +94,11 @@ class ScriptedEnsemble extends TamperedLinks {
                         shortOfMemory ? MachineOptions.Memory.SHORT : MachineOptions.Memory.PLENTY,
                         FAILOVER_MILLIS,
                         Tuning.USUAL);
-        servers = new SmallEnsemble(new Dice(seed), options, this, null);
+        Membership members =
+                Membership.majority(
+                        0,
+                        LongStream.rangeClosed(1, voters).mapToObj(Ensembles::candidate).toList());
+        servers = new SmallEnsemble(new Dice(seed), members, options, this, null);
         machines().forEach(this::start);
     }
 

@@ -46,6 +46,13 @@ public final class DamagedData {
                 .toList();
     }
 
+    /** Whether the member has lost all its logs, and nothing else is known against its files. */
+    static boolean isOnlyLogLost(Disk snapshots, Disk logs) throws IOException {
+        return !snapshots.exists(MARK)
+                && StorageNames.logs(logs).isEmpty()
+                && NewestLog.findLoss(snapshots, logs).isPresent();
+    }
+
     static void refuseUnfinished(Disk snapshots) throws IOException {
         if (snapshots.exists(MARK)) {
             throw new StorageException(
@@ -91,7 +98,6 @@ public final class DamagedData {
     /** The copy is complete, and is no {@link UnfinishedCopy} any more. */
     static void finish(Disk snapshots) throws IOException {
         if (snapshots.exists(MARK)) {
-            NewestLog.recordReplaced(snapshots);
             snapshots.delete(MARK);
             snapshots.syncDirectory();
         }

@@ -6,8 +6,8 @@ package zabra.storage;
  * @param trustEmpty logs without any snapshot are replayed from the empty tree ({@code
  *     snapshot.trust.empty})
  * @param autocreate an empty directory is a new, empty database ({@code db.autocreate})
- * @param needsBothDirectories recovery fails if the log or the snapshots have been lost ({@code
- *     db.autocreate=agreed})
+ * @param needsBothDirectories recovery fails if the log or the snapshots have been lost. That holds
+ *     for each member of an ensemble, and for a single server with {@code db.autocreate=agreed}
  */
 public record RecoveryOptions(
         boolean trustEmpty, boolean autocreate, boolean needsBothDirectories) {

@@ -263,9 +263,20 @@ public final class Snapshots {
             // There must never be a log without any snapshot.
             write(empty);
         }
+        if (repair != null) {
+            NewestLog.recordFound(snapshots, logs);
+            repair = null;
+        } else if (UnfinishedCopy.isBegun(snapshots)) {
+            NewestLog.recordReplaced(snapshots);
+        }
         UnfinishedCopy.finish(snapshots);
         DamagedData.finish(snapshots);
         copying = false;
+    }
+
+    /** Empty unless the server still has the files with which it has started without its log. */
+    public Optional<StorageException> lostLog() throws IOException {
+        return repair == null ? Optional.empty() : NewestLog.findLoss(snapshots, logs);
     }
 
     /** Until {@link #admit}, an installed state is an {@link UnfinishedCopy}. */
@@ -344,7 +355,9 @@ public final class Snapshots {
             throws IOException {
         lock.lock();
         try {
-            if (repair != null) {
+            // A container without a volume for its log comes here at each start. Its snapshots
+            // become a saved copy, because the number of saved copies has a limit.
+            if (repair != null && !DamagedData.isOnlyLogLost(snapshots, logs)) {
                 String prefix = DamagedData.setAside(snapshots, logs);
                 repair.accept(
                         "The leader's state replaces the damaged data. The old snapshots and logs"
@@ -352,8 +365,8 @@ public final class Snapshots {
                                 + prefix
                                 + "*. Check the disk. If the ensemble lacks no data, delete these"
                                 + " files");
-                repair = null;
             }
+            repair = null;
             before.run(Optional.empty());
             if (copying) {
                 UnfinishedCopy.begin(snapshots);

@@ -26,10 +26,10 @@ public final class StorageException extends RuntimeException {
     private static final String ADVICE =
             ". Nothing was changed. If other servers of the ensemble are healthy, move this"
                 + " server's data directory aside (keep myid) and restart: it will copy their data."
-                + " With db.autocreate=agreed, they need a quorum without this server. If they are"
-                + " too few, see docs/recovery.md#the-quorum-is-lost-for-good. If this is the only"
-                + " copy, restore a backup, or keep what lies before the damage: zabra rescue does"
-                + " that for a member, and zabra restore --plan --at for a single server";
+                + " If they are too few, see docs/recovery.md#the-quorum-is-lost-for-good. If this"
+                + " is the only copy, restore a backup, or keep what lies before the damage: zabra"
+                + " rescue does that for a member, and zabra restore --plan --at for a single"
+                + " server";
 
     private final Kind kind;
     private final String problem;

@@ -38,6 +38,12 @@ public final class UnfinishedCopy {
         }
     }
 
+    /** Deletes the data. After a crash, the next start deletes the rest. */
+    public static void discardAll(Disk snapshots, Disk logs) throws IOException {
+        begin(snapshots);
+        discard(snapshots, logs, _ -> {});
+    }
+
     /**
      * If there is a mark, deletes the data and then the mark. Call it before recovery. After a
      * crash at any step, the remaining files can still be read.

@@ -464,9 +464,20 @@ public final class DataTree {
     public void unload() {
         TreeState whole = state;
         digestBeforeUnload = digest();
-        new TreeSample(whole, load(lastZxid)).copy(Zxid.epoch(lastZxid));
+        boolean hasId = EnsembleId.of(this) != EnsembleId.NONE;
+        new TreeSample(whole, load(lastZxid)).copy(Zxid.epoch(lastZxid), hasId);
         whole.store.names.discard();
         unloaded = true;
+    }
+
+    /** Notes whether the tree has the digest that its last transaction names. */
+    public void setDigestMatches(boolean matches) {
+        state.differs = !matches;
+    }
+
+    /** Whether the last comparison has shown that this tree differs from its leader's tree. */
+    public boolean differs() {
+        return state.differs;
     }
 
     public boolean isUnloaded() {

@@ -10,7 +10,7 @@ import zabra.protocol.snapshot.ZnodeRecord;
 /**
  * Copies a few thousand znodes of a tree, with their stats and ancestors, but without data or
  * access. It prefers those that tell one history from another: the children of the root, and znodes
- * that were created or changed in the last epoch.
+ * that were created or changed in the last epoch. Only the {@link EnsembleId} keeps its data.
  */
 final class TreeSample {
     private static final int EACH_KIND = 1000;
@@ -30,7 +30,10 @@ final class TreeSample {
         this.loader = loader;
     }
 
-    void copy(long lastEpoch) {
+    void copy(long lastEpoch, boolean hasId) {
+        if (hasId) {
+            copy(EnsembleId.PATH);
+        }
         TreeWalk walk =
                 new TreeWalk(state.store.znodes, state.store.names.rootRef(), new byte[0], 0);
         ZnodeRecord znode = new ZnodeRecord();
@@ -67,7 +70,9 @@ final class TreeSample {
         state.read(path, copy);
         copy.pathBytes = path.getBytes(StandardCharsets.UTF_8);
         copy.pathLength = copy.pathBytes.length;
-        copy.setData(null);
+        if (!path.equals(EnsembleId.PATH)) {
+            copy.setData(null);
+        }
         copy.aclKey = NO_ACL;
         loader.znode(copy);
     }

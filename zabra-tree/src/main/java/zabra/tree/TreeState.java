@@ -32,6 +32,9 @@ final class TreeState {
     private final Znodes znodes;
     private final AclTable acls;
 
+    /** See {@link DataTree#differs}. */
+    boolean differs;
+
     /** A state that holds the root only. */
     TreeState(TreeOptions options, ChunkLayout layout, long hashSeed) {
         this.options = options;

@@ -30,7 +30,6 @@ final class SampleConfigTest {
 
     private static void assertFollowsChecklist(LoadedConfig loaded) {
         EnsembleConfig ensemble = loaded.config().ensemble().orElseThrow();
-        assertThat(ensemble.mayBegin()).isTrue();
         assertThat(ensemble.reconfiguration()).isTrue();
         assertThat(ensemble.self().hasClientAddress()).isTrue();
         assertThat(loaded.config().identity().cluster()).isNotEmpty();

@@ -455,8 +455,8 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a server would vote with an empty or wrong disk",
-            "Set db.autocreate=agreed, and the same cluster.name on all servers."),
+            "a server of release 0.9.0 would vote with an empty or wrong disk",
+            "Update that server."),
     JOIN_OPEN(
             "join-open",
             Scope.STATUS,

@@ -65,11 +65,14 @@ final class ArchiveRun {
     }
 
     private void review(
-            Archive unpacked, Optional<LastWrite> replaced, LaterWrites discarded, RuleChange rules)
+            Archive unpacked,
+            Optional<LastWrite> replaced,
+            LaterWrites discarded,
+            RuleChange rules,
+            Clusters names)
             throws IOException {
         progress.clear();
         archive = unpacked;
-        Clusters names = new Clusters(archive.summary().cluster(), tool.location().cluster());
         clusters = new ClusterCheck(report, names);
         clusters.begin();
         json =

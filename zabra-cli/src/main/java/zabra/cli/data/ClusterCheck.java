@@ -35,17 +35,24 @@ record ClusterCheck(Report report, Clusters clusters) {
     }
 
     /**
-     * Asks only a person, because scripts copy one cluster into another on purpose.
+     * Asks a person. A script needs {@code --yes}, unless the server has no znodes to lose.
      *
      * @param inputIsBackup whether the answer cannot come from standard input
      */
     void confirm(boolean inputIsBackup) throws IOException {
         // Any terminal shows a person, also if the output goes through tee.
         int descriptor = inputIsBackup ? 2 : 0;
-        if (clusters.differ() && !report.isJson() && TerminalWriter.isTerminal(descriptor)) {
+        if (!clusters.differ()) {
+            return;
+        }
+        if (!report.isJson() && TerminalWriter.isTerminal(descriptor)) {
             warn();
             // After su, the process may use its terminal, but may not open it again.
             report.confirm(inputIsBackup ? new FileInputStream(FileDescriptor.err) : System.in);
+        } else if (clusters.hasZnodes()) {
+            throw new IOException(
+                    "this is the backup of another cluster, and it would replace the znodes of this"
+                            + " server. Nothing was changed. If you want that, add --yes");
         }
     }
 
@@ -64,9 +71,12 @@ record ClusterCheck(Report report, Clusters clusters) {
 
     private void warn() {
         report.warn(
-                "this is the backup of ANOTHER CLUSTER. The backup "
-                        + name(clusters.source())
-                        + ", and this server "
-                        + name(clusters.server()));
+                "this is the backup of ANOTHER CLUSTER. "
+                        + (clusters.namesDiffer()
+                                ? "The backup "
+                                        + name(clusters.source())
+                                        + ", and this server "
+                                        + name(clusters.server())
+                                : "The data of this server has the id of another ensemble"));
     }
 }

@@ -122,9 +122,7 @@ final class RestoreOptions {
 
     @Option(
             names = {"-y", "--yes"},
-            description =
-                    "Do not ask if the backup belongs to another cluster. Only a terminal is"
-                            + " asked.")
+            description = "Restore the backup of another cluster without asking.")
     private boolean yes;
 
     /** Fails if the options contradict each other. */

@@ -42,14 +42,11 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
                                 options.keepRules,
                                 replay);
         if (done.isPresent()) {
-            show(done.get(), new ClusterCheck(report, new Clusters(own, own)));
+            show(done.get(), new ClusterCheck(report, new Clusters(own, own, false, true)));
             return;
         }
-        ClusterCheck clusters;
         TreeRestore restore;
         try (Source source = options.open(input, report)) {
-            clusters = new ClusterCheck(report, new Clusters(source.cluster(), own));
-            clusters.begin();
             restore =
                     new TreeRestore(
                             tool,
@@ -59,6 +56,8 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
                             options.keepRules,
                             replay);
         }
+        ClusterCheck clusters = new ClusterCheck(report, restore.clusters());
+        clusters.begin();
         show(restore, clusters);
     }
 

@@ -36,8 +36,10 @@ public final class Election {
             return false;
         }
 
-        /** This server has no data, and neither has any other voter; none ever had a leader. */
-        void nobodyHasAnything();
+        /** Whether this server needs another vote of that voter. */
+        default boolean needsAnswer(long voter) {
+            return false;
+        }
 
         /**
          * The vote is decided, and {@link Election#settle} must follow. Never called during {@link
@@ -54,7 +56,7 @@ public final class Election {
      * @param round the round of the election
      */
     public record Vote(long leader, long zxid, long peerEpoch, long round) {
-        private Vote inRound(long newRound) {
+        public Vote inRound(long newRound) {
             return new Vote(leader, zxid, peerEpoch, newRound);
         }
     }
@@ -98,7 +100,6 @@ public final class Election {
     private final Tally settled = new Tally();
 
     private final Resending resending = new Resending();
-    private final EmptyVoters empty = new EmptyVoters();
 
     private Phase phase = Phase.NEW;
     private PeerState state = PeerState.LOOKING;
@@ -107,6 +108,9 @@ public final class Election {
 
     /** Whether this server has no data. It then does not vote, and ignores votes. */
     private boolean mute;
+
+    /** Whether this server has no data, and votes for {@link #initial} or a better history. */
+    private boolean supporting;
 
     private boolean appointed;
     private boolean foundLeader;
@@ -142,11 +146,37 @@ public final class Election {
     public void look(long lastZxid, long currentEpoch, long nowMillis) {
         long next = vote.round() + 1;
         mute = lastZxid == NO_DATABASE;
+        supporting = false;
         initial = roster.votes() ? new Vote(sid, lastZxid, currentEpoch, next) : none(next);
         begin(Phase.ELECTING, nowMillis);
         // If this server alone is a quorum, the next tick decides.
         reckon(nowMillis);
-        reckonEmpty();
+    }
+
+    /**
+     * Until the next {@link #look}, this server votes for that history or a better one, although it
+     * has no data.
+     */
+    public void support(Vote least, long nowMillis) {
+        mute = false;
+        supporting = true;
+        initial = least.inRound(Math.min(Math.max(vote.round(), least.round()) + 1, ROUND_MAX));
+        begin(Phase.ELECTING, nowMillis);
+        reckon(nowMillis);
+    }
+
+    /** Whether this server counts for the server of its vote, although it has no data. */
+    public boolean isSupporting() {
+        return supporting && !VoteOrder.isShorter(vote, initial);
+    }
+
+    /** Whether the first vote would win against the second. */
+    public boolean isBetter(Vote first, Vote second) {
+        return order().isBetter(first, second);
+    }
+
+    private VoteOrder order() {
+        return new VoteOrder(roster.electorate(), roster.current().quorums());
     }
 
     /** Begins a new round in which this server, which is about to stop, votes for its successor. */
@@ -160,6 +190,7 @@ public final class Election {
     public void appoint(long leader, long lastZxid, long currentEpoch, long inRound) {
         long next = Math.max(vote.round(), Math.min(inRound, ROUND_MAX));
         vote = new Vote(leader, lastZxid, currentEpoch, next);
+        supporting = false;
         phase = Phase.DECIDED;
         appointed = true;
         foundLeader = false;
@@ -170,7 +201,6 @@ public final class Election {
         state = PeerState.LOOKING;
         round.clear();
         settled.clear();
-        empty.clear();
         resending.begin();
         propose(initial, nowMillis);
     }
@@ -272,12 +302,8 @@ public final class Election {
             return;
         }
         resending.heard(from, nowMillis);
-        if (mute) {
-            empty.heard(from, ballot);
-            if (empty.needsSecondVote(from)) {
-                tell(from);
-            }
-            reckonEmpty();
+        if (effects.needsAnswer(from)) {
+            tell(from);
         }
         if (looks && ballot.vote().round() < vote.round()) {
             settled.remove(from);
@@ -306,17 +332,12 @@ public final class Election {
         return roster.electorate().voters().contains(other);
     }
 
-    private void reckonEmpty() {
-        if (mute && roster.votes() && phase == Phase.ELECTING && empty.count() == others()) {
-            effects.nobodyHasAnything();
-        }
-    }
-
     /** Another server looks for a leader, in this round or a later one. */
     private void onLooking(long from, Ballot ballot, long nowMillis) {
         settled.remove(from);
         Vote theirs = ballot.vote();
-        if (mute || theirs.zxid() == NO_DATABASE || theirs.round() > ROUND_MAX) {
+        boolean forLostData = supporting && theirs.leader() == sid;
+        if (mute || forLostData || theirs.zxid() == NO_DATABASE || theirs.round() > ROUND_MAX) {
             return;
         }
         boolean first = !round.contains(from);
@@ -339,7 +360,7 @@ public final class Election {
         if (phase == Phase.LEAVING) {
             return false;
         }
-        VoteOrder order = new VoteOrder(roster.electorate(), roster.current().quorums());
+        VoteOrder order = order();
         return isForPresentLeader(theirs.round())
                 ? !VoteOrder.isShorter(theirs, initial) && order.prefersPresent(theirs, mine)
                 : order.isBetter(theirs, mine);
@@ -396,7 +417,10 @@ public final class Election {
         long leader = ballot.vote().leader();
         boolean leads =
                 leader == sid
-                        ? roster.votes() && !mute && ballot.vote().round() == vote.round()
+                        ? roster.votes()
+                                && !mute
+                                && !supporting
+                                && ballot.vote().round() == vote.round()
                         : tally.isLeading(leader);
         return leads && tally.isQuorum(ballot, quorums);
     }
@@ -406,7 +430,6 @@ public final class Election {
         reminders.remove(other);
         if (reachable) {
             unreachable.remove(other);
-            empty.connected(other);
             if (isLooking() && isCandidate(other) && other != sid) {
                 tell(other);
             }
@@ -539,7 +562,7 @@ public final class Election {
 
     private void tell(long to, boolean asQuery) {
         // Every server answers a vote of an earlier round at once, also ZooKeeper.
-        boolean needsAnswer = isElecting() && empty.needsSecondVote(to);
+        boolean needsAnswer = isElecting() && effects.needsAnswer(to);
         Notification own = notification(needsAnswer ? 0 : vote.round());
         effects.send(to, asQuery ? own.asQuery() : own);
     }

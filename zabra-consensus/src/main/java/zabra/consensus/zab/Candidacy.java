@@ -21,9 +21,19 @@ final class Candidacy {
     /** Whether the last vote has led to an established epoch. */
     private boolean lastVoteSucceeded;
 
+    private boolean hasVoted;
+
     /** Voters that are alive have chosen this server, and no quorum of them has come. */
     void withdraw() {
         withdrawn = true;
+    }
+
+    /**
+     * The tree of this server is wrong. The server withdraws in its first vote after a start or an
+     * epoch, and returns if the others cannot begin without its history.
+     */
+    void withdrawFirstVote() {
+        withdrawn |= lastVoteSucceeded || !hasVoted;
     }
 
     /** This server is part of an established epoch. */
@@ -44,10 +54,11 @@ final class Candidacy {
                 previous.peerEpoch() == epoch
                         ? previous.zxid() > WITHDRAWN_ZXID && previous.zxid() < lastLogged
                         : previous.peerEpoch() < epoch;
-        if (withdrawn && shorter && !lastVoteSucceeded && !found) {
+        if (withdrawn && shorter && hasVoted && !lastVoteSucceeded && !found) {
             // The others may be unable to begin without the history of this server.
             withdrawn = false;
         }
+        hasVoted = true;
         lastVoteSucceeded = false;
         if (!withdrawn) {
             return lastLogged;

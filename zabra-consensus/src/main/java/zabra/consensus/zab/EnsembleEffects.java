@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import zabra.consensus.Effects;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.handover.HandoverEffects;
@@ -86,6 +87,12 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /** For operators: why this server does not vote in the election that begins, if it does not. */
     default void abstains(Optional<Abstention> why) {}
 
+    /** For operators: this server has no data, and these absent voters may have the last writes. */
+    default void waitsFor(SortedSet<Long> voters) {}
+
+    /** For operators: whether the last vote of that member has the id of another ensemble. */
+    default void foreignData(long sid, boolean foreign) {}
+
     /** For operators: after a restore, this server elects no leader with that one. */
     default void serverExcluded(long sid) {}
 
@@ -131,7 +138,8 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
 
     /**
      * This server may vote with the data that it has, also after a restart; without data, it has an
-     * empty database. Answer with {@code onAdmitted}.
+     * empty database; without its log, it goes on from its snapshot. Answer with {@code
+     * onAdmitted}.
      */
     void admit();
 

@@ -46,7 +46,7 @@ final class History implements Server.Log {
     private long acceptedEpoch;
     private long currentEpoch;
     private Optional<Abstention> abstention;
-    private final boolean mayBegin;
+    private final Autocreate autocreate;
     private final Optional<Exclusion> exclusion;
 
     /** The installed state may contain parts of later transactions. */
@@ -68,7 +68,7 @@ final class History implements Server.Log {
         acceptedEpoch = recovered.acceptedEpoch();
         currentEpoch = recovered.currentEpoch();
         abstention = recovered.abstention();
-        mayBegin = recovered.mayBegin();
+        autocreate = recovered.autocreate();
         exclusion = recovered.exclusion();
         window =
                 new Window(
@@ -156,9 +156,8 @@ final class History implements Server.Log {
         effects.applyDelivered();
     }
 
-    /** Whether it may vote without data once no voter has any. */
-    boolean mayBegin() {
-        return mayBegin && abstention.equals(Optional.of(Abstention.EMPTY));
+    Autocreate autocreate() {
+        return autocreate;
     }
 
     /** Everything up to here survives a crash. */
@@ -372,13 +371,18 @@ final class History implements Server.Log {
         effects.admit();
     }
 
-    void admitted() {
+    /**
+     * @param found the end of the own files, if no leader's state has replaced them
+     */
+    void admitted(long found) {
         report(new Step.Admitted());
         abstention = Optional.empty();
         if (lastLogged < 0) {
-            lastLogged = 0;
-            durable = 0;
-            window.reset(0);
+            lastLogged = found;
+            durable = found;
+            delivered = found;
+            window.reset(found);
+            roster.truncated(found);
         }
     }
 

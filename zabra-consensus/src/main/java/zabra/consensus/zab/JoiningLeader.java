@@ -87,7 +87,8 @@ final class JoiningLeader implements Phase {
         this.leader = leader;
         this.deadline = new JoinDeadline(member, leader);
         this.reserved = reserved;
-        observes = member.roster().observes() || !history.isVoting();
+        boolean counts = history.isVoting() || member.voting().election().isSupporting();
+        observes = member.roster().observes() || !counts;
     }
 
     void start() {
@@ -294,14 +295,20 @@ final class JoiningLeader implements Phase {
             throw new Breach("its epoch " + epoch + " is below the accepted " + accepted);
         }
         // This promise does not count, so the exact end of the log does not matter.
-        promised(needsState ? 0 : history.lastLogged(), AckEpoch.ALREADY_ACCEPTED);
+        long last = history.lastLogged();
+        promised(needsState ? Math.min(0, last) : last, AckEpoch.ALREADY_ACCEPTED);
     }
 
     /** The accepted epoch is on disk. ACKEPOCH also carries the end of the history. */
     private void promise() {
         if (stage == LearningStage.PROMISING && history.isSettled()) {
             reserved = 0;
-            promised(history.lastLogged(), (int) history.currentEpoch());
+            if (observes || history.isVoting()) {
+                promised(history.lastLogged(), (int) history.currentEpoch());
+            } else {
+                // A leader counts no promise with the zxid -1.
+                promised(0, 0);
+            }
         }
     }
 
@@ -317,6 +324,11 @@ final class JoiningLeader implements Phase {
             case Diff(long zxid) -> {
                 if (needsState && zxid == 0 && history.hasData()) {
                     refuse("it has no transactions");
+                    return;
+                }
+                boolean promisedNothing = !observes && !history.isVoting();
+                if (promisedNothing && !needsState) {
+                    askForState();
                     return;
                 }
                 if (needsState || history.lastLogged() < 0) {

@@ -12,6 +12,12 @@ public interface ReplicaQuestions {
     /** Whether the server has unloaded its tree, and has not got another. */
     boolean isUnloaded();
 
+    /** The id of the ensemble that the tree belongs to; 0 if the tree has none. */
+    long ensembleId();
+
+    /** Whether a digest has shown that the tree is not the one that its history describes. */
+    boolean treeDiffers();
+
     /** Whether {@link #fits} can judge this transaction. A refused write fits every tree. */
     boolean dependsOnTree(Proposal next);
 

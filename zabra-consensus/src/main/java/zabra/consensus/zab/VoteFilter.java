@@ -17,6 +17,8 @@ import zabra.protocol.quorum.PeerState;
 final class VoteFilter {
     private enum Verdict {
         COUNTS,
+        /** The sender or the candidate has the data of another ensemble. */
+        FOREIGN,
         /**
          * A quorum has accepted the current epoch of this server, and seems to have forgotten it.
          * If this server connected, the leader would move to a higher epoch and hide that.
@@ -50,6 +52,9 @@ final class VoteFilter {
     /** The voters whose last vote in an election has counted. */
     private final Set<Long> counted = new TreeSet<>();
 
+    /** The id of the ensemble in each member's last vote. */
+    private final Map<Long, Long> ensembles = new TreeMap<>();
+
     /** The last verdict that operators were told about each server. */
     private final Map<Long, Verdict> reported = new TreeMap<>();
 
@@ -61,9 +66,27 @@ final class VoteFilter {
         return judge(from, vote) != Verdict.COUNTS;
     }
 
+    /** Notes a vote that came in any phase. */
+    void noteEnsemble(long from, Notification vote) {
+        if (member.roster().isMember(from)) {
+            ensembles.put(from, vote.ensembleId());
+            member.effects().foreignData(from, isForeign(from));
+        }
+    }
+
+    /** Whether both servers know the id of their ensemble, and the ids differ. */
+    boolean isForeign(long server) {
+        long theirs = ensembles.getOrDefault(server, 0L);
+        long own = theirs == 0 ? 0 : member.replica().ensembleId();
+        return own != 0 && own != theirs;
+    }
+
     private Verdict judge(long from, Notification vote) {
         if (!member.roster().isVoter(from)) {
             return Verdict.COUNTS;
+        }
+        if (isForeign(from) || isForeign(vote.leader())) {
+            return Verdict.FOREIGN;
         }
         History own = member.history();
         HistoryEnd candidate = new HistoryEnd(vote.peerEpoch(), vote.zxid());

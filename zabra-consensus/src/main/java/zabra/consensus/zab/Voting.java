@@ -3,6 +3,7 @@ package zabra.consensus.zab;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.election.Election;
@@ -20,20 +21,26 @@ final class Voting {
     /** At most this many servers that are not in the configuration can vote early. */
     private static final int EARLY_MAX = 100;
 
+    /** After so long, a server without data looks again whom it can help. */
+    private static final long SUPPORT_MILLIS = 2_000;
+
     private final PhaseContext member;
     private final Election election;
     private final Candidacy candidacy = new Candidacy();
     private final VoteFilter filter;
+    private final Attendance attendance = new Attendance();
+    private final Readmission readmission;
 
     /** The last vote of each server. */
     private final Map<Long, Notification> early = new TreeMap<>();
 
     private Election.Vote decided;
-    private boolean nobodyHasAnything;
+    private long supportsUntil;
 
     Voting(PhaseContext member) {
         this.member = member;
         filter = new VoteFilter(member);
+        readmission = new Readmission(member, attendance);
         election =
                 new Election(
                         member.options().sid(),
@@ -102,11 +109,32 @@ final class Voting {
 
     /** The election connection to that server has opened or closed. */
     void reachable(long sid, boolean reachable) {
-        if (reachable && member.history().mayBegin()) {
-            // The kept vote would pass for the first vote of the new connection.
-            early.remove(sid);
+        if (attends(sid)) {
+            attendance.reachable(sid, reachable);
         }
         election.reachable(sid, reachable, member.now());
+    }
+
+    /** A vote has come, in any phase. */
+    void voted(long from, Notification notification) {
+        filter.noteEnsemble(from, notification);
+        if (attends(from)) {
+            attendance.voted(from, notification);
+        }
+    }
+
+    /** See {@link Zab#onSingleServers}. */
+    void singleServers(Set<Long> withData) {
+        readmission.singleServers(withData);
+    }
+
+    private boolean attends(long other) {
+        return lacksData() && member.roster().isVoter(other);
+    }
+
+    /** Whether this server is a voter that must copy a state, or be admitted, before it votes. */
+    private boolean lacksData() {
+        return !member.history().isVoting() && member.roster().votes();
     }
 
     /**
@@ -116,6 +144,9 @@ final class Voting {
      * @return whether other members are in force than this server knew
      */
     boolean learnMembers(long from, Notification notification) {
+        if (filter.isForeign(from)) {
+            return false;
+        }
         boolean adopted = adopt(from, notification);
         hear(from, notification);
         return adopted;
@@ -177,6 +208,9 @@ final class Voting {
         member.effects().abstains(abstention);
         if (abstention.isEmpty()) {
             long sid = member.options().sid();
+            if (member.replica().treeDiffers()) {
+                candidacy.withdrawFirstVote();
+            }
             long zxid =
                     candidacy.zxid(
                             sid,
@@ -188,6 +222,7 @@ final class Voting {
         } else {
             // With epoch 0, empty voters would take the ensemble for a new one.
             long least = abstention.get() == Abstention.EMPTY ? 0 : 1;
+            attendance.clear();
             election.look(Election.NO_DATABASE, Math.max(epoch, least), member.now());
         }
         Map<Long, Notification> votes = new TreeMap<>(early);
@@ -221,31 +256,66 @@ final class Voting {
         }
     }
 
-    /**
-     * The decision since the last call, or null. If no voter has data, this server begins with an
-     * empty database, and there will be another election.
-     */
+    /** The decision since the last call, or null. */
     Election.Vote takeDecision() {
-        if (nobodyHasAnything) {
-            nobodyHasAnything = false;
-            if (member.history().mayBegin()) {
-                decided = null;
-                member.history().admit();
-                member.look("no voter has any data: a new ensemble begins");
-                return null;
-            }
+        if (isWaiting()) {
+            readmit();
         }
         Election.Vote vote = decided;
         decided = null;
         return vote;
     }
 
+    /** The time at which {@link #takeDecision} has something to do without a new vote. */
+    long nextMillis() {
+        if (!isWaiting()) {
+            return Learners.NEVER;
+        }
+        return election.isSupporting() ? supportsUntil : readmission.nextMillis();
+    }
+
+    private boolean isWaiting() {
+        return lacksData() && election.isElecting() && member.history().isSettled();
+    }
+
+    private void readmit() {
+        if (election.isSupporting()) {
+            if (member.now() >= supportsUntil) {
+                look();
+            }
+            return;
+        }
+        switch (readmission.next(member.history().abstention().orElseThrow())) {
+            case Readmission.Step.Wait(SortedSet<Long> voters) -> member.effects().waitsFor(voters);
+            case Readmission.Step.Support(Election.Vote least) -> {
+                member.effects().waitsFor(new TreeSet<>());
+                supportsUntil = member.now() + SUPPORT_MILLIS;
+                election.support(least, member.now());
+            }
+            case Readmission.Step.Vote(String why) -> {
+                member.history().admit();
+                member.look(why);
+            }
+        }
+    }
+
     /** Passes on what the election asks for. */
     private final class Ballot implements Election.Effects {
         @Override
         public void send(long to, Notification notification) {
+            Notification own =
+                    isEmpty(notification)
+                            ? notification.withEmpty()
+                            : notification.withEnsembleId(member.replica().ensembleId());
             boolean fast = member.failover().isEnabled();
-            member.effects().vote(to, fast ? notification.withFastFailover() : notification);
+            member.effects().vote(to, fast ? own.withFastFailover() : own);
+        }
+
+        /** After an interrupted copy, an empty server has an epoch, like a damaged one. */
+        private boolean isEmpty(Notification own) {
+            return own.zxid() == Election.NO_DATABASE
+                    && own.peerEpoch() > 0
+                    && member.history().abstention().equals(Optional.of(Abstention.EMPTY));
         }
 
         @Override
@@ -259,8 +329,8 @@ final class Voting {
         }
 
         @Override
-        public void nobodyHasAnything() {
-            nobodyHasAnything = true;
+        public boolean needsAnswer(long voter) {
+            return attends(voter) && attendance.needsAnswer(voter);
         }
 
         @Override

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import zabra.consensus.Consensus;
 import zabra.consensus.election.Election;
@@ -66,6 +67,9 @@ public final class Zab implements Consensus {
         }
         long paused = pace.advance(nowMillis, nextMillis(), options.timing().tickMillis() / 2);
         roles.failover().noteSilence(paused);
+        if (roles.preferences().setTreeDiffers(roles.replica().treeDiffers())) {
+            reportPreference();
+        }
         election.tick(nowMillis);
         roles.takeDecision();
         roles.phase().time();
@@ -76,7 +80,7 @@ public final class Zab implements Consensus {
     /** The latest time at which {@link #time} must be called. */
     public long nextMillis() {
         long next = Math.min(roles.phase().nextMillis(), nextLeader.nextMillis());
-        next = Math.min(next, closingLinks.nextMillis());
+        next = Math.min(next, Math.min(closingLinks.nextMillis(), roles.voting().nextMillis()));
         long earliest = pace.patientUntil();
         if (roles.failover().isEnabled()) {
             // Timeouts wait after a pause, but heartbeats must not.
@@ -94,6 +98,7 @@ public final class Zab implements Consensus {
 
     /** A vote came from that server. */
     public void onVote(long from, Notification notification) {
+        roles.voting().voted(from, notification);
         roles.failover().voted(from, notification);
         roles.startWaits().voted(from, notification);
         Phase phase = roles.phase();
@@ -121,6 +126,15 @@ public final class Zab implements Consensus {
      */
     public void onReachable(long sid, boolean reachable) {
         roles.voting().reachable(sid, reachable);
+        roles.takeDecision();
+    }
+
+    /**
+     * The other voters were asked at their client ports. These run as single servers, and have
+     * transactions. Such a server has no election port, and joins when it gets the new members.
+     */
+    public void onSingleServers(Set<Long> withData) {
+        roles.voting().singleServers(withData);
         roles.takeDecision();
     }
 
@@ -227,8 +241,11 @@ public final class Zab implements Consensus {
         roles.phase().stored(true);
     }
 
-    public void onAdmitted() {
-        history.admitted();
+    /**
+     * @param found the last transaction in the tree
+     */
+    public void onAdmitted(long found) {
+        history.admitted(found);
         roles.phase().stored(true);
     }
 
@@ -340,8 +357,13 @@ public final class Zab implements Consensus {
 
     /** A leader before release 0.5.0 learns the new preference when this server joins it again. */
     public void setPreference(LeaderPreference preference) {
-        if (roles.preferences().change(preference)
-                && roles.phase() instanceof Following following) {
+        if (roles.preferences().change(preference)) {
+            reportPreference();
+        }
+    }
+
+    private void reportPreference() {
+        if (roles.phase() instanceof Following following) {
             following.reportPreference();
         }
     }

@@ -11,8 +11,7 @@ import zabra.protocol.quorum.Exclusion;
  * @param applied the last transaction in its tree: {@code lastLogged}, or 0 for -1
  * @param acceptedEpoch as in the file
  * @param currentEpoch as in the file
- * @param mayBegin whether an empty server may begin with an empty database when every voter has
- *     said that it has no data either
+ * @param autocreate when the server goes on without its data
  * @param proposed a change of the membership that is in the log, and was not known to be committed
  * @param exclusion what the last restore has left; it may have ended
  * @param abstention why the server must copy the state of a leader before it votes
@@ -22,42 +21,21 @@ public record ZabState(
         long applied,
         long acceptedEpoch,
         long currentEpoch,
-        boolean mayBegin,
+        Autocreate autocreate,
         Optional<Membership> proposed,
         Optional<Exclusion> exclusion,
         Optional<Abstention> abstention) {
 
     /** The state of a server that was never restored, and whose files are whole or empty. */
-    public ZabState(
-            long lastLogged,
-            long applied,
-            long acceptedEpoch,
-            long currentEpoch,
-            boolean mayBegin,
-            Optional<Membership> proposed) {
+    public ZabState(long lastLogged, long applied, long acceptedEpoch, long currentEpoch) {
         this(
                 lastLogged,
                 applied,
                 acceptedEpoch,
                 currentEpoch,
-                mayBegin,
-                proposed,
+                Autocreate.TRUE,
+                Optional.empty(),
                 Optional.empty(),
                 lastLogged < 0 ? Optional.of(Abstention.EMPTY) : Optional.empty());
-    }
-
-    /** The state of a server that does not begin with an empty database by agreement. */
-    public ZabState(long lastLogged, long applied, long acceptedEpoch, long currentEpoch) {
-        this(lastLogged, applied, acceptedEpoch, currentEpoch, false);
-    }
-
-    /** The state of a server that knows no change of the membership. */
-    public ZabState(
-            long lastLogged,
-            long applied,
-            long acceptedEpoch,
-            long currentEpoch,
-            boolean mayBegin) {
-        this(lastLogged, applied, acceptedEpoch, currentEpoch, mayBegin, Optional.empty());
     }
 }

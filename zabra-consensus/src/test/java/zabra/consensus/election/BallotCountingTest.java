@@ -23,7 +23,6 @@ final class BallotCountingTest implements Election.Effects {
     private final List<Long> decided = new ArrayList<>();
     private final List<Long> told = new ArrayList<>();
     private Election election;
-    private int beginnings;
 
     private void look(long sid, Membership members, long lastZxid) {
         election = new Election(sid, Roster.fixed(sid, members), 200, this);
@@ -39,29 +38,6 @@ final class BallotCountingTest implements Election.Effects {
         vote(2, FOLLOWING, 3, LAST, 7);
         vote(3, LEADING, 3, LAST, 7);
         election.settle(role);
-    }
-
-    private void hasNothing(long from) {
-        Notification vote = Notification.of(LOOKING, from, 0, 1, 0, "");
-        election.receive(from, vote, 0);
-        election.receive(from, vote, 0);
-    }
-
-    @Test
-    void theOnlyVoterBeginsWithoutData() {
-        look(1, Ensembles.of(1, 0), Election.NO_DATABASE);
-        assertThat(beginnings).isOne();
-    }
-
-    @Test
-    void aVoterThatHadNothingInTheLastElectionMustSaySoAgain() {
-        look(1, THREE, Election.NO_DATABASE);
-        hasNothing(2);
-        election.look(Election.NO_DATABASE, 0, 0);
-        hasNothing(3);
-        assertThat(beginnings).isZero();
-        hasNothing(2);
-        assertThat(beginnings).isOne();
     }
 
     @Test
@@ -145,11 +121,6 @@ final class BallotCountingTest implements Election.Effects {
 
     @Override
     public void dialVoters() {}
-
-    @Override
-    public void nobodyHasAnything() {
-        beginnings++;
-    }
 
     @Override
     public void decided(Election.Vote vote) {

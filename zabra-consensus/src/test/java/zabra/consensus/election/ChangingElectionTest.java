@@ -92,9 +92,6 @@ final class ChangingElectionTest implements Election.Effects {
     public void dialVoters() {}
 
     @Override
-    public void nobodyHasAnything() {}
-
-    @Override
     public void decided(Election.Vote vote) {
         decided.add(vote.leader());
     }

@@ -23,7 +23,6 @@ class ElectionTest {
         final Election election;
         final List<Sent> sent = new ArrayList<>();
         final List<Vote> decided = new ArrayList<>();
-        int beginnings;
         int dials;
         long now = 1000;
 
@@ -41,11 +40,6 @@ class ElectionTest {
         @Override
         public void send(long to, Notification notification) {
             sent.add(new Sent(to, notification));
-        }
-
-        @Override
-        public void nobodyHasAnything() {
-            beginnings++;
         }
 
         @Override
@@ -325,54 +319,6 @@ class ElectionTest {
         server.pass(1000);
         assertThat(server.decided).isEmpty();
         assertThat(server.election.vote()).isEqualTo(new Vote(1, 4, 0, 1));
-    }
-
-    @Test
-    void whoHasNothingHearsThatNobodyHasOnceAllHaveSaidSo() {
-        Server server = Server.looking(3, -1, 0);
-        hearTwice(server, 1, looking(1, -1, 1, 0));
-        assertThat(server.beginnings).isZero();
-        hearTwice(server, 2, looking(2, 0, 9, 0));
-        assertThat(server.beginnings).isEqualTo(1);
-        assertThat(server.decided).isEmpty();
-    }
-
-    @Test
-    void oneThatHasSomethingKeepsTheOthersFromBeginning() {
-        Server server = Server.looking(3, -1, 0);
-        hearTwice(server, 1, looking(1, -1, 1, 0));
-        hearTwice(server, 2, looking(2, 7, 1, 1));
-        // It has nothing, but was in an ensemble that may have had something.
-        hearTwice(server, 2, looking(2, 0, 1, 1));
-        hearTwice(server, 2, says(PeerState.FOLLOWING, 2, 0, 1, 0));
-        hearTwice(server, 2, looking(Long.MIN_VALUE, Long.MIN_VALUE, 1, Long.MIN_VALUE));
-        assertThat(server.beginnings).isZero();
-        Server voter = Server.looking(3, 0, 0);
-        hearTwice(voter, 1, looking(1, -1, 1, 0));
-        hearTwice(voter, 2, looking(2, -1, 1, 0));
-        assertThat(voter.beginnings).isZero();
-    }
-
-    @Test
-    void anEmptyServerAsksAgainAfterTheFirstVoteOfEachConnection() {
-        Server server = Server.looking(3, -1, 0);
-        hearTwice(server, 1, looking(1, -1, 1, 0));
-        for (int connection = 0; connection < 2; connection++) {
-            server.election.reachable(2, true, server.now);
-            server.takeSent();
-            server.hear(2, looking(2, 0, 1, 0));
-            assertThat(server.takeSent()).containsExactly(new Sent(2, looking(3, -1, 0, 0)));
-        }
-        assertThat(server.beginnings).isZero();
-
-        server.hear(2, looking(2, 0, 1, 0));
-        assertThat(server.beginnings).isEqualTo(1);
-        assertThat(server.takeSent()).isEmpty();
-    }
-
-    private static void hearTwice(Server server, long from, Notification vote) {
-        server.hear(from, vote);
-        server.hear(from, vote);
     }
 
     @Test

@@ -129,16 +129,18 @@ final class Ensemble {
                 new Zab(
                         changes ? options.withReconfiguration() : options,
                         lost
-                                ? new ZabState(-1, 0, 0, 0, true)
+                                ? new ZabState(-1, 0, 0, 0)
                                 : new ZabState(
                                         last,
                                         last,
                                         acceptedEpoch,
                                         currentEpoch,
-                                        false,
+                                        Autocreate.TRUE,
                                         server.memberships
                                                 .proposed()
-                                                .filter(next -> next.version() <= last)),
+                                                .filter(next -> next.version() <= last),
+                                        Optional.empty(),
+                                        Optional.empty()),
                         server,
                         new FixedAnswers());
         servers.put(sid, server);
@@ -467,7 +469,7 @@ final class Ensemble {
         public void admit() {
             steps.add(() -> {
                 admitted = true;
-                zab.onAdmitted();
+                zab.onAdmitted(0);
             });
         }
 

@@ -86,7 +86,7 @@ final class EnsembleTest {
     }
 
     @Test
-    void oneThatLostItsDiskHelpsNobodyToLead() {
+    void oneThatLostItsDiskHelpsNobodyToLeadUntilAllVotersRun() {
         Ensemble ensemble = new Ensemble(3, 0);
         ensemble.start(1, 1, 1, z(1, 1));
         Ensemble.Server lost = ensemble.startEmpty(2);
@@ -95,7 +95,8 @@ final class EnsembleTest {
         assertThat(lost.admitted).isFalse();
         ensemble.startEmpty(3);
         ensemble.run(20_000);
-        assertThat(ensemble.serving()).isEmpty();
+        assertThat(ensemble.serving()).hasSize(3);
+        assertThat(lost.zxids()).containsExactly(z(1, 1));
     }
 
     @Test

@@ -7,11 +7,23 @@ public final class FixedAnswers implements ReplicaQuestions {
     boolean logQueueFull;
     boolean fits = true;
     boolean unloaded;
+    boolean treeDiffers;
+    long ensembleId;
     Comparison comparison = Comparison.UNKNOWN;
 
     @Override
     public boolean isUnloaded() {
         return unloaded;
+    }
+
+    @Override
+    public long ensembleId() {
+        return ensembleId;
+    }
+
+    @Override
+    public boolean treeDiffers() {
+        return treeDiffers;
     }
 
     @Override

@@ -288,7 +288,15 @@ final class JoiningRulesTest {
         follower =
                 new Recorder(
                         1,
-                        new ZabState(z(1, 3), z(1, 3), 1, 1, false, proposed),
+                        new ZabState(
+                                z(1, 3),
+                                z(1, 3),
+                                1,
+                                1,
+                                Autocreate.TRUE,
+                                proposed,
+                                Optional.empty(),
+                                Optional.empty()),
                         changing(PRESENT));
         follower.promise(offer(2)).says(new Trunc(z(1, to)));
         follower.zab.onTruncated(true);

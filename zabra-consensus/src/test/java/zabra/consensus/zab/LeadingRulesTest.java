@@ -80,7 +80,7 @@ final class LeadingRulesTest {
                                 z(2, 2),
                                 2,
                                 2,
-                                false,
+                                Autocreate.TRUE,
                                 Optional.empty(),
                                 Optional.of(exclusion),
                                 Optional.empty()));

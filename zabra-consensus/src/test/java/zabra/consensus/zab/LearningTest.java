@@ -65,7 +65,7 @@ final class LearningTest {
 
     @Test
     void withoutAnythingItCountsForNothingUntilItHasAll() {
-        follower = new Recorder(1, new ZabState(-1, 0, 0, 0, true));
+        follower = new Recorder(1, new ZabState(-1, 0, 0, 0));
         link = follower.follow();
         assertThat(follower.asked())
                 .containsExactly("role OBSERVING", "dial 3", "link1 OBSERVERINFO 0");
@@ -82,7 +82,7 @@ final class LearningTest {
                 .containsExactly("install 0x100000002", "current epoch 2", "link1 ACK 0x200000000");
         link.says(new UpToDate());
         assertThat(follower.asked()).containsExactly("admit", "link1 close", "role LOOKING");
-        follower.zab.onAdmitted();
+        follower.zab.onAdmitted(0);
         link = follower.follow();
         assertThat(follower.asked())
                 .containsExactly("role FOLLOWING", "dial 3", "link2 FOLLOWERINFO 2");
@@ -90,7 +90,7 @@ final class LearningTest {
 
     @Test
     void aCopyThatWasCutShortCountsForNothing() {
-        follower = new Recorder(1, new ZabState(-1, 0, 0, 0, true));
+        follower = new Recorder(1, new ZabState(-1, 0, 0, 0));
         link = follower.follow();
         link.says(EPOCH_2);
         follower.zab.onAcceptedEpochStored(2);

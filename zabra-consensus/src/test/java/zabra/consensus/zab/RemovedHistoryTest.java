@@ -12,8 +12,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import zabra.consensus.election.Election;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.OpCode;
 import zabra.protocol.quorum.Notification;
@@ -84,7 +82,7 @@ final class RemovedHistoryTest {
 
     @Test
     void aServerThatHasCopiedItsDataKeepsIt() {
-        server = new Recorder(1, new ZabState(-1, 0, 0, 0, true));
+        server = new Recorder(1, new ZabState(-1, 0, 0, 0));
         RecordedLink link = server.promise(offer(2));
         link.says(new Snap(z(1, 2)));
         assertThat(server.told()).containsExactly("expect state");
@@ -94,7 +92,7 @@ final class RemovedHistoryTest {
         server.zab.onCurrentEpochStored(2);
         link.says(new UpToDate());
         assertThat(server.zab.lookingBecause()).endsWith("this server may vote now");
-        server.zab.onAdmitted();
+        server.zab.onAdmitted(0);
 
         server.follow(3, 2).says(offer(2), new Trunc(z(1, 1)));
         assertThat(server.zab.lookingBecause()).endsWith("from 0x100000002 to 0x100000001");
@@ -185,22 +183,9 @@ final class RemovedHistoryTest {
         assertThat(server.asked()).startsWith("role FOLLOWING");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anEmptyServerBeginsAnEnsembleOnlyIfItMay(boolean mayBegin) {
-        server = new Recorder(1, new ZabState(-1, 0, 0, 0, mayBegin));
-        server.zab.start();
-        for (long other : new long[] {2, 3, 2, 3}) {
-            server.zab.onVote(
-                    other,
-                    Notification.of(PeerState.LOOKING, other, Election.NO_DATABASE, 1, 0, ""));
-        }
-        assertThat(server.asked().contains("admit")).isEqualTo(mayBegin);
-    }
-
     @Test
     void aKeptVoteThatANewConnectionRepeatsBeginsNoEnsemble() {
-        server = new Recorder(1, new ZabState(-1, 0, 0, 0, true));
+        server = new Recorder(1, new ZabState(-1, 0, 0, 0));
         server.answers.unloaded = true;
         server.zab.start();
         Notification old = Notification.of(PeerState.LOOKING, 3, 0, 1, 0, "");

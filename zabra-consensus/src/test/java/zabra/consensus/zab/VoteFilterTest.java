@@ -172,7 +172,7 @@ final class VoteFilterTest {
 
     @ParameterizedTest
     @EnumSource(names = {"EMPTY", "DAMAGED", "WITHOUT_LOG"})
-    void onlyAnEmptyServerBeginsANewEnsemble(Abstention why) {
+    void aDamagedServerDoesNotGoOnBesideEmptyOnes(Abstention why) {
         server = started(1, state(-1, 0, Optional.empty(), Optional.of(why)));
         assertThat(server.lastVote.zxid()).isEqualTo(Election.NO_DATABASE);
         assertThat(server.lastVote.peerEpoch()).isEqualTo(why == Abstention.EMPTY ? 0 : 1);
@@ -180,12 +180,19 @@ final class VoteFilterTest {
         for (long other : new long[] {2, 3, 2, 3}) {
             vote(other, PeerState.LOOKING, other, Election.NO_DATABASE, 0);
         }
-        assertThat(server.asked().contains("admit")).isEqualTo(why == Abstention.EMPTY);
+        assertThat(server.asked().contains("admit")).isEqualTo(why != Abstention.DAMAGED);
     }
 
     private static ZabState state(
             long last, long epoch, Optional<Exclusion> exclusion, Optional<Abstention> why) {
         return new ZabState(
-                last, Math.max(0, last), epoch, epoch, true, Optional.empty(), exclusion, why);
+                last,
+                Math.max(0, last),
+                epoch,
+                epoch,
+                Autocreate.TRUE,
+                Optional.empty(),
+                exclusion,
+                why);
     }
 }

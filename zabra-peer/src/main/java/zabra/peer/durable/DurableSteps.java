@@ -1,6 +1,7 @@
 package zabra.peer.durable;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
@@ -12,6 +13,7 @@ import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
 import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
+import zabra.storage.StorageException;
 import zabra.storage.TxnLog;
 import zabra.tree.DataTree;
 
@@ -60,7 +62,7 @@ public final class DurableSteps {
      * before must have been synced.
      *
      * @throws IOException if the disk fails; the process must end
-     * @throws zabra.storage.StorageException if files are damaged; the process must end, too
+     * @throws StorageException if files are damaged; the process must end, too
      */
     public StepResult perform(DurableStep step) throws IOException {
         return switch (step) {
@@ -96,11 +98,26 @@ public final class DurableSteps {
                 log.continueAfter(zxid);
                 yield new StepResult(true, reload(zxid));
             }
-            case DurableStep.Admit _ -> {
-                snapshots.admit(emptyTree.get().image());
-                yield StepResult.DONE;
-            }
+            case DurableStep.Admit _ -> admit();
         };
+    }
+
+    private StepResult admit() throws IOException {
+        Optional<StorageException> loss = snapshots.lostLog();
+        StepResult result = StepResult.DONE;
+        if (loss.isPresent()) {
+            DataTree tree = emptyTree.get();
+            RecoveredState state = new RecoveredState(tree, digests);
+            log.rest();
+            log.continueAfter(recovery.reload(state).lastZxid());
+            if (state.finish() > 0) {
+                // The snapshot and this log are of two histories. That tree has never existed.
+                throw loss.get();
+            }
+            result = new StepResult(true, tree);
+        }
+        snapshots.admit(emptyTree.get().image());
+        return result;
     }
 
     private StepResult truncate(long zxid, boolean reload, boolean savesCopy) throws IOException {

@@ -58,6 +58,7 @@ public final class RecoveredState implements Recovery.Target {
     /** The recovery has ended. Returns the number of digests that did not match. */
     public long finish() {
         confirmSuspicion();
+        tree.setDigestMatches(mismatches == 0);
         return mismatches;
     }
 

@@ -2,30 +2,86 @@ package zabra.peer.durable;
 
 import java.io.IOException;
 import java.util.Set;
-import java.util.TreeSet;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
+import zabra.consensus.zab.Autocreate;
+import zabra.protocol.Paths;
+import zabra.protocol.Zxid;
 import zabra.storage.DamagedData;
 import zabra.storage.Disk;
+import zabra.storage.EpochFiles;
 import zabra.storage.Recovery;
+import zabra.storage.RecoveryOptions;
 import zabra.storage.StorageException;
+import zabra.storage.UnfinishedCopy;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
 
-/**
- * Decides whether a member whose recovery has failed starts without data, to copy a leader's state.
- */
+/** Decides whether a member starts without data, to copy a leader's state. */
 public final class Repair {
     /** What such a member starts with. It does not vote. */
     public static final Recovery.Recovered NO_DATA = new Recovery.Recovered(-1, -1, 0);
 
+    /** The root, {@code /zookeeper}, and its children {@code config} and {@code quota}. */
+    private static final int FIXED_ZNODES = 4;
+
     private Repair() {}
 
-    /** The others must be able to elect a leader without this member. */
+    /** The recovery of a member fails if the member has lost one of its two directories. */
+    public static RecoveryOptions ofMember(RecoveryOptions options) {
+        return new RecoveryOptions(options.trustEmpty(), options.autocreate(), true);
+    }
+
+    /** The value of {@code db.autocreate} for a member with these options. */
+    public static Autocreate autocreate(RecoveryOptions options, boolean agreed) {
+        if (agreed) {
+            return Autocreate.AGREED;
+        }
+        return options.autocreate() ? Autocreate.TRUE : Autocreate.FALSE;
+    }
+
+    /**
+     * Returns {@link #NO_DATA} if the member has never had data, so that it may have replaced a
+     * lost disk. That includes the files of a single server without znodes, because a package may
+     * start a new machine alone. This method deletes such files.
+     */
+    public static Recovery.Recovered unlessNew(
+            Recovery.Recovered found,
+            DataTree tree,
+            Autocreate autocreate,
+            Disk snapshots,
+            Disk logs)
+            throws IOException {
+        if (autocreate == Autocreate.FALSE) {
+            // Only the file initialize lets this member recover an empty tree.
+            return found;
+        }
+        if (found.snapshotZxid() < 0 && found.txnCount() == 0) {
+            return NO_DATA;
+        }
+        boolean ranAlone = !EpochFiles.exist(snapshots) && Zxid.epoch(found.lastZxid()) == 0;
+        if (!ranAlone || hasWrites(tree)) {
+            return found;
+        }
+        UnfinishedCopy.discardAll(snapshots, logs);
+        return NO_DATA;
+    }
+
+    private static boolean hasWrites(DataTree tree) {
+        ZnodeView root = new ZnodeView();
+        return tree.znodeCount() > FIXED_ZNODES
+                || (tree.find(Paths.ROOT, root) && (root.version() > 0 || root.aversion() > 0));
+    }
+
+    /**
+     * Whether the member starts after this failure of its recovery. A member that is a quorum by
+     * itself may have writes that nobody else has, so it cannot copy them.
+     */
     public static boolean isPossible(
             StorageException failure, Disk snapshots, Membership members, long sid)
             throws IOException {
-        Set<Long> others = new TreeSet<>(members.voters());
-        others.remove(sid);
-        return members.quorums().containsQuorum(others)
+        boolean needsNoCopy = failure.kind() == StorageException.Kind.WITHOUT_LOG;
+        return (needsNoCopy || !members.quorums().containsQuorum(Set.of(sid)))
                 && DamagedData.isReplaceable(failure, snapshots);
     }
 

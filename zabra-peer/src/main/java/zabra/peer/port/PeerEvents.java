@@ -3,6 +3,7 @@ package zabra.peer.port;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Census;
@@ -121,6 +122,12 @@ public interface PeerEvents {
 
     /** See {@link zabra.consensus.zab.EnsembleEffects#abstains}. */
     default void abstains(Optional<Abstention> why) {}
+
+    /** See {@link zabra.consensus.zab.EnsembleEffects#foreignData}. */
+    default void foreignData(long sid, boolean foreign) {}
+
+    /** See {@link zabra.consensus.zab.EnsembleEffects#waitsFor}. */
+    default void waitsFor(SortedSet<Long> voters) {}
 
     /** See {@link zabra.consensus.zab.EnsembleEffects#serverExcluded}. */
     default void serverExcluded(long sid) {}

@@ -455,8 +455,11 @@ final class Applier {
             eventGate.release(txn.zxid());
         }
         if (txn.zxid() > comparableAfter) {
-            if (txn.hasDigest() && txn.digest() != tree.digest()) {
-                events.digestMismatch(txn.zxid(), txn.digest(), tree.digest());
+            if (txn.hasDigest()) {
+                tree.setDigestMatches(txn.digest() == tree.digest());
+                if (tree.differs()) {
+                    events.digestMismatch(txn.zxid(), txn.digest(), tree.digest());
+                }
             }
             digests.record(tree);
         }

@@ -2,6 +2,7 @@ package zabra.peer.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import zabra.peer.access.AccessControl;
 import zabra.peer.access.AccessState;
 import zabra.peer.access.StoredAccess;
@@ -11,6 +12,7 @@ import zabra.protocol.OpCode;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
 import zabra.tree.DataTree;
+import zabra.tree.EnsembleId;
 import zabra.tree.prepare.Prepared;
 import zabra.tree.prepare.WriteRequest;
 
@@ -29,14 +31,21 @@ final class OwnWrites {
     private final Proposer proposer;
     private final WaitingRequests waiting;
     private final AccessControl access;
+    private final ReplicaMemory memory;
+    private final RandomGenerator random;
     private boolean revertWaits;
+
+    /** The next write of the id follows this transaction; {@code Long.MAX_VALUE} for none. */
+    private long idAfterZxid = Long.MAX_VALUE;
 
     OwnWrites(ReplicaParts parts, Proposer proposer, WaitingRequests waiting) {
         this.tree = parts.tree();
         this.sessions = parts.leaderSessions();
         this.proposer = proposer;
         this.waiting = waiting;
+        this.memory = parts.memory();
         this.access = parts.shared().access();
+        this.random = parts.ports().random();
     }
 
     /** Proposes the session at once. The caller has waited for its turn. */
@@ -111,6 +120,36 @@ final class OwnWrites {
                 propose(0, 0, OpCode.SET_DATA, record(body));
             }
         });
+    }
+
+    /** This server leads a new epoch, and gives the ensemble an id unless it has one. */
+    void lookForId() {
+        idAfterZxid = 0;
+    }
+
+    /** Proposes the next write of the {@link EnsembleId}, if one is due. */
+    void writeId() {
+        if (tree.lastZxid() < idAfterZxid) {
+            return;
+        }
+        idAfterZxid = Long.MAX_VALUE;
+        if (EnsembleId.of(tree) == EnsembleId.NONE) {
+            waiting.inOrder(
+                    () -> EnsembleId.nextWrite(tree, random::nextLong).ifPresent(this::writeId));
+        }
+    }
+
+    private void writeId(EnsembleId.Write write) {
+        // A full tree would refuse the write each time. The next leader tries again.
+        if (proposer.isPrimary() && !memory.isFull()) {
+            idAfterZxid = write.version() == 0 ? proposer.nextZxid() : Long.MAX_VALUE;
+            JuteWriter body =
+                    new JuteWriter()
+                            .writeString(EnsembleId.PATH)
+                            .writeString(write.text())
+                            .writeInt(write.version());
+            propose(0, 0, OpCode.SET_DATA, record(body));
+        }
     }
 
     /** See {@link Replica#changeMembers}. */

@@ -409,6 +409,7 @@ public final class Replica implements ReplicaInbox {
             expire(primary);
         }
         if (primary) {
+            requests.own().writeId();
             sessions.leader().expired().close(nowMillis, requests.own()::closeSession);
             if (!longWork.isHelping()) {
                 reaper.run(nowMillis, clock.wallMillis(), requests.own()::deleteContainer);

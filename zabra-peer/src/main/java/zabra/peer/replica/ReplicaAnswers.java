@@ -4,6 +4,7 @@ import zabra.consensus.zab.ReplicaQuestions;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.tree.EnsembleId;
 import zabra.tree.prepare.DigestForecast;
 
 /** Answers the questions of consensus. It only reads. Replica thread only. */
@@ -11,6 +12,16 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
     @Override
     public boolean isUnloaded() {
         return parts.tree().isUnloaded();
+    }
+
+    @Override
+    public long ensembleId() {
+        return EnsembleId.of(parts.tree());
+    }
+
+    @Override
+    public boolean treeDiffers() {
+        return parts.tree().differs();
     }
 
     @Override

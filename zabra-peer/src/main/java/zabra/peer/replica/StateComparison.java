@@ -8,6 +8,7 @@ import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tree.DataTree;
+import zabra.tree.EnsembleId;
 import zabra.tree.ZnodeView;
 
 /**
@@ -67,6 +68,10 @@ final class StateComparison {
                     reached(znode.pzxid);
                 });
         shared = Math.min(own.lastZxid(), Math.max(committed, reach));
+        if (EnsembleId.differ(EnsembleId.of(own), EnsembleId.of(received))) {
+            difference = "it has the data of another ensemble";
+            return;
+        }
         if (received.lastZxid() == 0
                 && !localSessions
                 && own.znodeCount() > received.znodeCount()) {

@@ -3,6 +3,8 @@ package zabra.peer.replica;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Memberships;
@@ -43,6 +45,7 @@ public final class ZabAdapter implements EnsembleEffects {
 
     private final Replica replica;
     private final long sid;
+    private final boolean needsId;
     private final Journal journal;
     private final EnsemblePort port;
     private final PeerEvents events;
@@ -75,6 +78,7 @@ public final class ZabAdapter implements EnsembleEffects {
         ZabOptions options = ensemble.options();
         this.replica = replica;
         this.sid = options.sid();
+        this.needsId = ensemble.needsId();
         this.journal = parts.ports().journal();
         this.port = ensemble.port();
         this.events = parts.ports().events();
@@ -129,6 +133,11 @@ public final class ZabAdapter implements EnsembleEffects {
         CompletableFuture<QuorumMessage.MoveAnswer> result = new CompletableFuture<>();
         replica.execute(() -> leaderMoves.ask(request, result));
         return result;
+    }
+
+    /** See {@link Zab#onSingleServers}. Any thread. */
+    public void singleServers(Set<Long> withData) {
+        replica.execute(() -> zab.onSingleServers(withData));
     }
 
     /** See {@link Zab#setPreference}. Any thread. */
@@ -218,8 +227,11 @@ public final class ZabAdapter implements EnsembleEffects {
                 zab.onReloaded();
             }
             case DurableStep.Admit _ -> {
+                if (outcome.reloaded() != null) {
+                    transfer.replaceTree(outcome.reloaded());
+                }
                 serving.admitted();
-                zab.onAdmitted();
+                zab.onAdmitted(parts.tree().lastZxid());
             }
             case DurableStep.Belongs _ -> {
                 // Nothing waits for it.
@@ -435,6 +447,9 @@ public final class ZabAdapter implements EnsembleEffects {
         leaseWatch.serving();
         keeper.unheard().forEach(zab::tellVote);
         serving.established(epoch, leader == sid);
+        if (leader == sid && needsId) {
+            requests.own().lookForId();
+        }
         show(new MemberView(zab.role(), true, leader, epoch));
         leaderMoves.serving(leader, epoch);
     }
@@ -519,6 +534,16 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void abstains(Optional<Abstention> why) {
         events.abstains(why);
+    }
+
+    @Override
+    public void waitsFor(SortedSet<Long> voters) {
+        events.waitsFor(voters);
+    }
+
+    @Override
+    public void foreignData(long other, boolean foreign) {
+        events.foreignData(other, foreign);
     }
 
     @Override

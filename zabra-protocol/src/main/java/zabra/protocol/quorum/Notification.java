@@ -27,6 +27,8 @@ import zabra.protocol.MarshallingException;
  *    long ZABRAQRY          only in a query; m is then -1 if no change is open
  *    long ZABRAKPR          only with keeper.extensions; m is -1 in the same way
  *    long ZABRAFST          only if failover.timeoutMs is above 0; m is -1 in the same way
+ *    long ZABRAEMP          only from an empty server with an epoch; m is -1 in the same way
+ *    long ZABRAENS, long id only if the sender's data has an id; m is -1 in the same way
  * </pre>
  *
  * @param state what the sender does
@@ -39,6 +41,7 @@ import zabra.protocol.MarshallingException;
  * @param proposed the text of a later config that the sender has logged, and that is not committed
  *     as far as it knows; null without one
  * @param marks what a Zabra server adds
+ * @param ensembleId the id in the sender's data; 0 for none
  */
 public record Notification(
         PeerState state,
@@ -49,13 +52,17 @@ public record Notification(
         int version,
         String config,
         String proposed,
-        Set<Mark> marks)
+        Set<Mark> marks,
+        long ensembleId)
         implements ElectionMessage {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
 
     /** The version that is sent. */
     public static final int VERSION = 2;
+
+    /** The id of the ensemble follows this mark. */
+    private static final long ID_MARK = 0x5a41_4252_4145_4e53L;
 
     private static final int LENGTH_28 = 28;
     private static final int LENGTH_40 = 40;
@@ -67,7 +74,9 @@ public record Notification(
         /** The sender accepts ClickHouse Keeper's requests. */
         KEEPER(0x5a41_4252_414b_5052L),
         /** The sender has the fast failover. Releases before 0.7.0 never say so. */
-        FAST_FAILOVER(0x5a41_4252_4146_5354L);
+        FAST_FAILOVER(0x5a41_4252_4146_5354L),
+        /** The sender has an epoch, but no data. A damaged server does not say so. */
+        EMPTY(0x5a41_4252_4145_4d50L);
 
         private final long bytes;
 
@@ -91,7 +100,7 @@ public record Notification(
             long peerEpoch,
             int version,
             String config) {
-        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, Set.of());
+        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, Set.of(), 0);
     }
 
     /** A notification of today's version, without a proposed config. */
@@ -108,7 +117,30 @@ public record Notification(
     /** The same with a proposed config, or without one if it is null. */
     public Notification withProposed(String text) {
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, text, marks);
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                text,
+                marks,
+                ensembleId);
+    }
+
+    public Notification withEnsembleId(long id) {
+        return new Notification(
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                marks,
+                id);
     }
 
     public Notification asQuery() {
@@ -123,11 +155,24 @@ public record Notification(
         return with(Mark.FAST_FAILOVER);
     }
 
+    public Notification withEmpty() {
+        return with(Mark.EMPTY);
+    }
+
     private Notification with(Mark mark) {
         Set<Mark> more = EnumSet.of(mark);
         more.addAll(marks);
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, more);
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                more,
+                ensembleId);
     }
 
     public boolean query() {
@@ -140,6 +185,10 @@ public record Notification(
 
     public boolean fastFailover() {
         return marks.contains(Mark.FAST_FAILOVER);
+    }
+
+    public boolean empty() {
+        return marks.contains(Mark.EMPTY);
     }
 
     /** Whether the sender looks for a leader, and has not had one since its process began. */
@@ -164,13 +213,16 @@ public record Notification(
                 .writeLong(peerEpoch)
                 .writeInt(version)
                 .writeBuffer(config.getBytes(StandardCharsets.UTF_8));
-        if (proposed != null || !marks.isEmpty()) {
+        if (proposed != null || !marks.isEmpty() || ensembleId != 0) {
             out.writeString(proposed);
         }
         for (Mark each : Mark.values()) {
             if (marks.contains(each)) {
                 out.writeLong(each.bytes);
             }
+        }
+        if (ensembleId != 0) {
+            out.writeLong(ID_MARK).writeLong(ensembleId);
         }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
@@ -207,12 +259,25 @@ public record Notification(
         String config = version > 1 ? readConfig(in) : null;
         String proposed = version > 1 ? readProposed(in) : null;
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
+        long id = 0;
         while (version > 1 && in.remaining() >= Long.BYTES) {
             long bytes = in.readLong();
             Arrays.stream(Mark.values()).filter(each -> each.bytes == bytes).forEach(marks::add);
+            if (bytes == ID_MARK && in.remaining() >= Long.BYTES) {
+                id = in.readLong();
+            }
         }
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, marks);
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                marks,
+                id);
     }
 
     private static String readConfig(JuteReader in) {

@@ -195,6 +195,16 @@ class ElectionPortTest {
     }
 
     @Test
+    void theIdOfTheEnsembleFollowsTheMarks() {
+        Notification plain = Notification.of(PeerState.LOOKING, 1, 2, 3, 4, "a");
+        for (Notification each : List.of(plain, plain.withEmpty().asQuery().withProposed("b"))) {
+            Notification withId = each.withEnsembleId(-5);
+            assertThat(feed(new ElectionMessageDecoder(), written(withId::write), 1))
+                    .containsExactly(withId);
+        }
+    }
+
+    @Test
     void aProposedConfigFollowsTheOther() {
         Notification plain = Notification.of(PeerState.LOOKING, 1, 2, 3, 4, "a");
         Notification changing = plain.withProposed("bc");

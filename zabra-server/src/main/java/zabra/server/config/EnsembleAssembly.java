@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.Autocreate;
 import zabra.network.http.HttpPortOptions;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.quorum.PeerAddress;

@@ -16,6 +16,7 @@ import static zabra.server.config.Values.wholeLong;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import zabra.consensus.zab.Autocreate;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 import zabra.server.config.ConfigKey.Property;
@@ -142,11 +143,11 @@ final class StorageKeys {
                             Autocreate.TRUE)
                     .provedBy(START)
                     .means(
-                            "a server without data starts with an empty database; `false`: only if"
-                                + " `dataLogDir` has a file `initialize`; `agreed`: only when every"
-                                + " voter of the ensemble has reported that it has no data. With"
-                                + " `agreed`, a server that has [lost its"
-                                + " log](recovery.md#a-lost-log) also neither votes nor serves");
+                            "a server without data starts with an empty database, and a voter first"
+                                    + " [asks the others](recovery.md#a-server-waits-for-others)."
+                                    + " `false`: only if `dataLogDir` has a file `initialize`."
+                                    + " `agreed`: only if no voter has ever had data; and no server"
+                                    + " goes on without its log");
 
     private StorageKeys() {}
 

@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
+import zabra.consensus.zab.Autocreate;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
@@ -46,6 +47,7 @@ import zabra.storage.ExclusionFile;
 import zabra.storage.MembershipFiles;
 import zabra.storage.NewestLog;
 import zabra.storage.Recovery;
+import zabra.storage.RecoveryOptions;
 import zabra.storage.ReplacedData;
 import zabra.storage.RestoreMark;
 import zabra.storage.Snapshots;
@@ -77,6 +79,12 @@ public final class ServerStorage {
     private final Scrubber scrubber;
     private final TrialStart trial;
     private final RestoreLog restores;
+
+    /** Empty in a single server. */
+    private final Optional<Autocreate> autocreate;
+
+    /** The last transaction that this process has loaded from its files. */
+    private volatile long loadedZxid;
 
     /** Why the server has started without data; empty once it has copied a leader's state. */
     private volatile Optional<Abstention> abstention = Optional.empty();
@@ -119,12 +127,14 @@ public final class ServerStorage {
         Path data = config.dirs().data();
         Disk home = Files.isWritable(data) ? disk(data) : snapshotDisk;
 
+        RecoveryOptions options = ExclusionFile.restrict(config.storage().recovery(), snapshotDisk);
+        autocreate = config.ensemble().map(member -> Repair.autocreate(options, member.mayBegin()));
         Recovery recovery =
                 new Recovery(
                         snapshotDisk,
                         logDisk,
                         disk(config.dirs().log()),
-                        ExclusionFile.restrict(config.storage().recovery(), snapshotDisk));
+                        autocreate.isPresent() ? Repair.ofMember(options) : options);
         snapshots =
                 new SnapshotThread(
                         files,
@@ -138,6 +148,7 @@ public final class ServerStorage {
         watched.acceptOwnChanges();
         changePurge(config);
         replaced.finishLater();
+        loadedZxid = Math.max(0, recovered.lastZxid());
         durable.set(recovered.lastZxid());
         countSetAside();
         TxnLog log =
@@ -186,7 +197,11 @@ public final class ServerStorage {
             events.countDigestMismatches(mismatches);
             stats.snapshotsDamaged(state.damagedSnapshots());
             NewestLog.recordFound(snapshotDisk, logDisk);
+            if (autocreate.isPresent()) {
+                found = Repair.unlessNew(found, tree, autocreate.get(), snapshotDisk, logDisk);
+            }
             if (found.lastZxid() < 0) {
+                tree = emptyTree();
                 abstention = Optional.of(Abstention.EMPTY);
             }
             return found;
@@ -224,7 +239,7 @@ public final class ServerStorage {
         } else {
             LOG.error(
                     "This server does not vote or serve until it has copied the state of a leader."
-                            + " Without a leader it waits, and leaves its files as they are. {}",
+                        + " It waits for the other voters, and leaves its files as they are. {}",
                     failure.getMessage());
         }
     }
@@ -315,12 +330,12 @@ public final class ServerStorage {
             }
         } else if (!member.observer() && !awaitsRepair()) {
             files.expectCopy();
-            LOG.warn(
+            LOG.info(
                     "No data: this server does not vote until it has copied the state of the"
                             + " others{}",
-                    member.mayBegin()
-                            ? ", or until every voter has reported that it has no data"
-                            : "");
+                    autocreate.orElseThrow() == Autocreate.FALSE
+                            ? ""
+                            : ", or until they have reported that they have no data either");
         }
         EpochFiles.Epochs found = epochs.load(recovered.lastZxid());
         Optional<Membership> proposed = proposed(member);
@@ -335,7 +350,7 @@ public final class ServerStorage {
                         tree.lastZxid(),
                         Math.max(found.accepted(), epoch),
                         found.current(),
-                        member.mayBegin(),
+                        autocreate.orElseThrow(),
                         proposed,
                         ExclusionFile.read(snapshotDisk),
                         abstention);
@@ -422,7 +437,7 @@ public final class ServerStorage {
      * somebody has changed. One thread at a time.
      */
     public boolean tryNextStart() throws IOException {
-        files.checkNewestIsOwn(Math.max(0, recovered.lastZxid()));
+        files.checkNewestIsOwn(loadedZxid);
         if (trial.haveFilesChanged(files.generation()) || isOpenLogReplaced()) {
             scrubber.request();
         }
@@ -477,6 +492,11 @@ public final class ServerStorage {
         return abstention.isPresent();
     }
 
+    /** Whether the server has started with empty directories, and does not vote yet. */
+    public boolean isEmpty() {
+        return abstention.equals(Optional.of(Abstention.EMPTY));
+    }
+
     /** Whether the server has started without its log, and has not copied a leader's state yet. */
     public boolean lacksLog() {
         return abstention.equals(Optional.of(Abstention.WITHOUT_LOG));
@@ -528,19 +548,32 @@ public final class ServerStorage {
         switch (step) {
             case DurableStep.Truncate(long zxid, _, _) when outcome.done() -> durable.set(zxid);
             case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);
-            case DurableStep.Admit _ -> admitted();
+            case DurableStep.Admit _ -> admitted(outcome.reloaded());
             default -> {
                 // The history is what it was.
             }
         }
     }
 
-    private void admitted() {
-        durable.compareAndSet(-1, 0);
+    /**
+     * @param own the tree of the server's own snapshot, if it goes on without its log; or null
+     */
+    private void admitted(DataTree own) {
+        if (own != null) {
+            loadedZxid = own.lastZxid();
+            LOG.error(
+                    "All voters run, and no quorum has a transaction log. This server goes on from"
+                            + " its snapshot {}, so later writes may be lost",
+                    Zxid.toString(loadedZxid));
+        } else if (awaitsRepair()) {
+            LOG.warn(
+                    "The {} is replaced: this server has copied the leader's state",
+                    lacksLog() ? "missing log" : "damaged data");
+        }
+        durable.compareAndSet(-1, loadedZxid);
         if (awaitsRepair()) {
             countSetAside();
             stats.damage().setUnrepaired(false);
-            LOG.warn("The damaged data is replaced: this server has copied the leader's state");
         }
         abstention = Optional.empty();
     }

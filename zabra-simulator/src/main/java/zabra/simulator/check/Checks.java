@@ -270,6 +270,14 @@ public final class Checks {
         epochs(server, accepted, current);
     }
 
+    /** That server has lost its log, and has loaded its snapshot. */
+    public void wentOnFrom(String server, long zxid) {
+        Ledger ledger = ledger(server);
+        ledger.log.putAll(upTo(zxid));
+        ledger.shown = zxid;
+        ledger.durable = zxid;
+    }
+
     /** That server votes again, so all rules hold for it. */
     public void admitted(String server) {
         Ledger ledger = ledger(server);

@@ -37,11 +37,9 @@ final class HonestAcknowledgements implements Check {
     @Override
     public void sent(Ledger from, String to, String connection, QuorumMessage message) {
         switch (message) {
-            case QuorumMessage.FollowerInfo _ when from.damaged ->
-                    throw broken(from, "offers to vote with damaged data");
             case QuorumMessage.ObserverInfo _ -> observing.add(connection);
             case QuorumMessage.LeaderInfo info -> offered.put(connection, info.epoch());
-            case QuorumMessage.AckEpoch(_, int current) -> {
+            case QuorumMessage.AckEpoch(long last, int current) -> {
                 long epoch = offered.getOrDefault(connection, -1L);
                 // Servers without a vote follow the leader of an older epoch than they promised,
                 // too.
@@ -54,7 +52,9 @@ final class HonestAcknowledgements implements Check {
                 if (counts.checkUnless(countsNowhere, RULE) && from.acceptedEpoch() != epoch) {
                     throw broken(from, "promises " + epoch);
                 }
+                boolean claimsNothing = from.damaged && last == 0 && current == 0;
                 if (current != QuorumMessage.AckEpoch.ALREADY_ACCEPTED
+                        && !claimsNothing
                         && current != from.currentEpoch()) {
                     throw broken(from, "says that it joined " + current);
                 }

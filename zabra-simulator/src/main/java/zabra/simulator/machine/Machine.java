@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.Autocreate;
 import zabra.consensus.zab.handover.LinkProbes;
 import zabra.peer.replica.ZabAdapter;
 import zabra.protocol.quorum.LeaderPreference;
@@ -70,9 +71,7 @@ public final class Machine {
     private boolean calm;
     private boolean stopping;
     private boolean dataDiskFull;
-    private RecoveryOptions recovery = new RecoveryOptions(false, true, true);
-
-    private boolean mayBeginEmpty = true;
+    private Autocreate autocreate = Autocreate.TRUE;
     private LiveSettings live;
     private Optional<OldZooKeeper> oldZooKeeper = Optional.empty();
 
@@ -343,22 +342,19 @@ public final class Machine {
         return epochOnDisk("currentEpoch");
     }
 
-    /**
-     * The machine gets an empty disk, and {@code db.autocreate=agreed} from now on. So its server
-     * does not vote until it has copied the data of the others.
-     */
+    /** The machine goes down, and gets an empty disk. All rules must still hold. */
     public void replaceDisk() {
         loseDisk();
         awaitCopy();
     }
 
-    /** Sets {@code db.autocreate=false} instead of {@code agreed} for a replaced disk. */
-    public void neverBeginEmpty() {
-        mayBeginEmpty = false;
+    /** Sets {@code db.autocreate} from the next start on. */
+    public void setAutocreate(Autocreate value) {
+        autocreate = value;
     }
 
-    boolean mayBeginEmpty() {
-        return mayBeginEmpty;
+    Autocreate autocreate() {
+        return autocreate;
     }
 
     public LiveSettings live() {
@@ -389,7 +385,6 @@ public final class Machine {
 
     private void awaitCopy() {
         otherLog = null;
-        recovery = recovery.withoutAutocreate();
         corruption.filesLost();
         checks.diskReplaced(name);
     }
@@ -442,13 +437,22 @@ public final class Machine {
     }
 
     RecoveryOptions recovery() {
-        return recovery;
+        boolean creates = autocreate == Autocreate.TRUE || place.membership() == null;
+        return new RecoveryOptions(false, creates, autocreate == Autocreate.AGREED);
     }
 
-    /** Whether it votes in the first membership, and the others are a quorum without it. */
-    public boolean isDispensable() {
-        Set<Long> others = new TreeSet<>(place.membership().voters());
-        return others.remove(sid()) && place.membership().quorums().containsQuorum(others);
+    /**
+     * Whether the ensemble must survive the loss of this machine's data. It must unless the voters
+     * without data would be a quorum. A voter that has never had a leader counts as one of them.
+     */
+    public boolean mayLoseData(List<Machine> all) {
+        return !areFirstQuorum(
+                all.stream()
+                        .filter(each ->
+                                each == this
+                                        || each.corruption.awaitsRepair()
+                                        || each.currentEpoch() <= 0)
+                        .toList());
     }
 
     /** Whether these machines run servers, and are a quorum in the eyes of each. */

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Abstention;
+import zabra.consensus.zab.Autocreate;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.Peer;
 import zabra.peer.durable.DurableStep;
@@ -45,6 +47,7 @@ import zabra.storage.HistoryLocator;
 import zabra.storage.MembershipFiles;
 import zabra.storage.NewestLog;
 import zabra.storage.Recovery;
+import zabra.storage.RecoveryOptions;
 import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
@@ -83,6 +86,7 @@ final class ServerProcess {
     private final Disk data;
     private final Disk logs;
     private final boolean alone;
+    private final Autocreate autocreate;
 
     /** Null for a server alone. */
     private final LiveMembership membership;
@@ -122,8 +126,9 @@ final class ServerProcess {
         logs = oneDirectory ? data : tampering.disk(fuse.on(machine.logDisk()));
 
         tree = newTree();
-        Recovery recovery =
-                new Recovery(data, logs, ExclusionFile.restrict(machine.recovery(), data));
+        RecoveryOptions allowed = ExclusionFile.restrict(machine.recovery(), data);
+        autocreate = Repair.autocreate(allowed, machine.autocreate() == Autocreate.AGREED);
+        Recovery recovery = new Recovery(data, logs, alone ? allowed : Repair.ofMember(allowed));
         Snapshots snapshots = new Snapshots(data, logs, options.snapshots().compression());
         EpochFiles epochs = new EpochFiles(data);
         Found found = recoverOrAwaitRepair(recovery, snapshots, epochs);
@@ -152,7 +157,8 @@ final class ServerProcess {
                                 settings.zab(),
                                 state(found, memberships),
                                 tampering.port(place.sid(), connections.port()),
-                                settings.member());
+                                settings.member(),
+                                true);
         peer = peer(settings, ensemble, journal, saving);
         processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
@@ -164,6 +170,9 @@ final class ServerProcess {
             show();
         } else {
             connections.open(tampering.inbox(place.sid(), peer.ensemble()));
+        }
+        if (durable < 0) {
+            member().singleServers(Set.of());
         }
         noteSettings(settings);
         network.listen(life, name + ":client", this::accept);
@@ -203,7 +212,12 @@ final class ServerProcess {
         RecoveredTree recovering = new RecoveredTree(name, tree);
         Recovery.Recovered recovered = recovering.from(recovery);
         NewestLog.recordFound(data, logs);
+        if (!alone) {
+            recovered = Repair.unlessNew(recovered, tree, autocreate, data, logs);
+        }
         if (recovered.lastZxid() < 0) {
+            tree = newTree();
+            machine.corruption().filesLost();
             snapshots.expectCopy();
             return withoutData(epochs, Abstention.EMPTY);
         }
@@ -247,7 +261,7 @@ final class ServerProcess {
                 tree.lastZxid(),
                 found.epochs().accepted(),
                 found.epochs().current(),
-                machine.mayBeginEmpty(),
+                autocreate,
                 memberships.proposed(),
                 ExclusionFile.read(data),
                 found.abstention());
@@ -386,6 +400,14 @@ final class ServerProcess {
         }
 
         @Override
+        public void foreignData(long sid, boolean foreign) {
+            if (foreign) {
+                // The manual gives the same advice for both messages.
+                machine.trace(Warnings.REFUSES + sid);
+            }
+        }
+
+        @Override
         public void serverExcluded(long sid) {
             machine.trace(Warnings.EXCLUDES + sid);
         }
@@ -470,6 +492,10 @@ final class ServerProcess {
         switch (step) {
             case DurableStep.Admit _ -> {
                 machine.corruption().repaired();
+                if (outcome.reloaded() != null) {
+                    durable = outcome.reloaded().lastZxid();
+                    checks.wentOnFrom(name, durable);
+                }
                 checks.admitted(name);
             }
             case DurableStep.Reload _, DurableStep.Belongs _, DurableStep.Probe _ -> {}

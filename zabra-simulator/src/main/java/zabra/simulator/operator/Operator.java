@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import zabra.consensus.zab.Autocreate;
 import zabra.recovery.Decision;
 import zabra.recovery.Plan;
 import zabra.recovery.Refusal;
@@ -70,13 +71,12 @@ public final class Operator {
 
     /** Returns how many writes were acknowledged. */
     public long run() {
-        // In the other seeds, voters whose disks are all empty begin a new ensemble.
-        if (dice.named("autocreate").nextBoolean()) {
-            machines.forEach(Machine::neverBeginEmpty);
-        }
         machines.forEach(Machine::start);
         writers.start();
         awaitWrite("a new ensemble serves");
+        // Except with false, voters whose disks are all empty begin a new ensemble.
+        Autocreate autocreate = dice.named("autocreate").pick(List.of(Autocreate.values()));
+        machines.forEach(machine -> machine.setAutocreate(autocreate));
         try {
             for (int left = dice.between(1, 4); left > 0; left--) {
                 work();

@@ -133,7 +133,7 @@ public enum Fault {
 
     private static Runnable loseDisk(Target at) {
         at.server().crash();
-        if (areOthersIntact(at) && at.server().isDispensable()) {
+        if (areOthersIntact(at) && at.server().mayLoseData(at.all())) {
             at.server().replaceDisk();
         }
         at.server().start();

@@ -29,7 +29,7 @@ import zabra.tools.connect.Purpose;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
-import zabra.tools.data.RuleSearch;
+import zabra.tools.data.TreeSearch;
 
 /** Runs the checks of {@code zabra check} once. It changes no file and no znode. */
 public final class Preflight {
@@ -231,7 +231,8 @@ public final class Preflight {
                                             "The backup is complete, up to transaction "
                                                     + Zxid.toString(archive.summary().lastZxid())
                                                     + ". Access rules: "
-                                                    + RuleSearch.in(files, archive.end())
+                                                    + TreeSearch.in(files, archive.end())
+                                                            .map(TreeSearch.Found::rules)
                                                             .map(TreeRules::describe)
                                                             .orElse("unknown")
                                                     + ".")));

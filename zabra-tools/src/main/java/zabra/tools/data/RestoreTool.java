@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import zabra.peer.access.TreeRules;
+import zabra.recovery.Clusters;
 import zabra.recovery.Facts;
 import zabra.recovery.Install;
 import zabra.recovery.LaterWrites;
@@ -26,6 +26,7 @@ import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.LastWrite;
 import zabra.storage.StoredHistory;
+import zabra.tree.EnsembleId;
 
 /**
  * Reads, locks and replaces the directories of a stopped server.
@@ -78,10 +79,24 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
                 : LaterWrites.NONE;
     }
 
-    /** The server's access rules; empty if it has no data, or damaged data. */
-    public Optional<TreeRules> accessRules(Facts facts) throws IOException {
+    /** The server's access rules and id; empty if it has no data, or damaged data. */
+    public Optional<TreeSearch.Found> search(Facts facts) throws IOException {
         Optional<LastWrite> end = facts.data().last();
-        return end.isPresent() ? RuleSearch.in(files().orElseThrow(), end.get()) : Optional.empty();
+        return end.isPresent() ? TreeSearch.in(files().orElseThrow(), end.get()) : Optional.empty();
+    }
+
+    /**
+     * @param name the {@code cluster.name} of a backup
+     * @param id the id in the tree of that backup
+     * @param own the result of {@link #search}
+     */
+    public Clusters clusters(String name, long id, Facts facts, Optional<TreeSearch.Found> own)
+            throws IOException {
+        return new Clusters(
+                name,
+                location.cluster(),
+                own.filter(found -> EnsembleId.differ(id, found.ensembleId())).isPresent(),
+                own.map(TreeSearch.Found::hasZnodes).orElse(facts.data().last().isPresent()));
     }
 
     private Optional<StoredHistory> files() throws IOException {

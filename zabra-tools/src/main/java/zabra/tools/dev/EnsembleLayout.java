@@ -131,8 +131,7 @@ public record EnsembleLayout(
         text.append("tickTime=2000\ninitLimit=10\nsyncLimit=5\n");
         text.append("preAllocSize=1024\nautopurge.purgeInterval=1\nmaxClientCnxns=0\n");
         text.append("4lw.commands.whitelist=*\nadmin.enableServer=false\n");
-        text.append(
-                "status.accept=backup-none,tree-open,tls-off,join-open,disk-unguarded,reconfig-off,");
+        text.append("status.accept=backup-none,tree-open,tls-off,join-open,reconfig-off,");
         text.append("ensemble-zone-unknown,server-alone,capacity-disk\n");
         text.append("load.administrators=ip:127.0.0.0/8;ip:::1\n");
         if (!consolePorts.isEmpty()) {

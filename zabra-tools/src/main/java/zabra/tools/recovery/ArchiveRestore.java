@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Optional;
+import zabra.recovery.Clusters;
 import zabra.recovery.Facts;
 import zabra.recovery.LaterWrites;
 import zabra.recovery.Request;
@@ -12,7 +13,8 @@ import zabra.storage.LastWrite;
 import zabra.storage.StoredHistory;
 import zabra.tools.data.Archive;
 import zabra.tools.data.RestoreTool;
-import zabra.tools.data.RuleSearch;
+import zabra.tools.data.TreeSearch;
+import zabra.tree.EnsembleId;
 
 /** Restores an archive with its sessions and zxids. The archive is read once, as a stream. */
 public final class ArchiveRestore {
@@ -26,7 +28,8 @@ public final class ArchiveRestore {
                 Archive archive,
                 Optional<LastWrite> replaced,
                 LaterWrites discarded,
-                RuleChange rules)
+                RuleChange rules,
+                Clusters clusters)
                 throws IOException;
     }
 
@@ -67,10 +70,15 @@ public final class ArchiveRestore {
                         facts,
                         archive.summary().lastZxid(),
                         zxid -> LaterWrites.timeIn(files, zxid));
+        Optional<TreeSearch.Found> own = target.search(facts);
+        Optional<TreeSearch.Found> restored = TreeSearch.in(files, archive.end());
+        long id = restored.map(TreeSearch.Found::ensembleId).orElse(EnsembleId.NONE);
         review.accept(
                 archive,
                 facts.data().last(),
                 discarded,
-                new RuleChange(target.accessRules(facts), RuleSearch.in(files, archive.end())));
+                new RuleChange(
+                        own.map(TreeSearch.Found::rules), restored.map(TreeSearch.Found::rules)),
+                target.clusters(archive.summary().cluster(), id, facts, own));
     }
 }

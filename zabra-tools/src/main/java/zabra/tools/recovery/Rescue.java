@@ -28,6 +28,7 @@ import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
+import zabra.tools.data.TreeSearch;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Point;
@@ -110,7 +111,7 @@ public final class Rescue {
                     RefusedException.require(Rules.decide(facts, request), location, past.source());
             tree = NewTree.of(past, decided);
         }
-        rules = tree.replacing(target.accessRules(facts));
+        rules = tree.replacing(target.search(facts).map(TreeSearch.Found::rules));
     }
 
     /** Whether the files are the result of a rescue, and the server has logged nothing since. */

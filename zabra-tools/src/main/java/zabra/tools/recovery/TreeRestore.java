@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import zabra.peer.access.TreeRules;
+import zabra.recovery.Clusters;
 import zabra.recovery.Decision;
 import zabra.recovery.Facts;
 import zabra.recovery.LaterWrites;
@@ -22,6 +23,7 @@ import zabra.tools.backup.ObjectStore;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.data.SavedFiles;
+import zabra.tools.data.TreeSearch;
 import zabra.tools.history.MissingMomentException;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
@@ -31,6 +33,7 @@ import zabra.tools.history.Scratch;
 import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 import zabra.tree.DataTree;
+import zabra.tree.EnsembleId;
 
 /** Brings a stopped server to the tree of a past moment, in a new epoch. */
 public final class TreeRestore {
@@ -42,6 +45,7 @@ public final class TreeRestore {
     private final NewTree tree;
     private final LaterWrites discarded;
     private final RuleChange rules;
+    private final Clusters clusters;
 
     /** Whether an earlier run has already replaced the files. */
     private boolean done;
@@ -57,7 +61,8 @@ public final class TreeRestore {
             throws IOException {
         this.target = target;
         facts = target.facts();
-        Optional<TreeRules> present = target.accessRules(facts);
+        Optional<TreeSearch.Found> search = target.search(facts);
+        Optional<TreeRules> present = search.map(TreeSearch.Found::rules);
         if (keepsRules && present.isEmpty()) {
             throw new IOException(
                     "this server has no data, or damaged data, so it has no access rules to keep."
@@ -71,6 +76,7 @@ public final class TreeRestore {
         } catch (MissingMomentException e) {
             throw choice instanceof EpochChoice.OfPlan ? withoutTreeOfPlan(e, moment, choice) : e;
         }
+        clusters = target.clusters(source.cluster(), EnsembleId.of(past.tree()), facts, search);
         SourceFacts found = source.facts(past);
         Decision decision =
                 Rules.decide(
@@ -155,6 +161,10 @@ public final class TreeRestore {
 
     public boolean isDone() {
         return done;
+    }
+
+    public Clusters clusters() {
+        return clusters;
     }
 
     public RuleChange rules() {

@@ -20,8 +20,8 @@ import zabra.storage.LastWrite;
 import zabra.storage.RestoreMark;
 import zabra.storage.StoredHistory;
 import zabra.tools.data.RestoreTool;
-import zabra.tools.data.RuleSearch;
 import zabra.tools.data.SavedFiles;
+import zabra.tools.data.TreeSearch;
 import zabra.tools.history.Moment;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Source;
@@ -95,9 +95,11 @@ public final class WayBack {
         Optional<TreeRules> old = source().map(_ -> TreeRules.NONE);
         if (end().isPresent()) {
             Disk files = SavedFiles.open(saved).orElseThrow();
-            old = RuleSearch.in(new StoredHistory(files, files), end().get());
+            old =
+                    TreeSearch.in(new StoredHistory(files, files), end().get())
+                            .map(TreeSearch.Found::rules);
         }
-        return new RuleChange(target.accessRules(facts), old);
+        return new RuleChange(target.search(facts).map(TreeSearch.Found::rules), old);
     }
 
     /** The transactions since the restore. */

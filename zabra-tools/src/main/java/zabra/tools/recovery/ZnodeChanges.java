@@ -2,11 +2,13 @@ package zabra.tools.recovery;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Set;
 import zabra.protocol.Paths;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 import zabra.tree.DataTree;
+import zabra.tree.EnsembleId;
 import zabra.tree.ZnodeView;
 
 /**
@@ -22,6 +24,9 @@ import zabra.tree.ZnodeView;
  */
 public record ZnodeChanges(
         long present, long discarded, long changed, long added, long replaced, boolean related) {
+    /** The servers write these znodes themselves. */
+    private static final Set<String> OWN_ZNODES = Set.of("/zookeeper/config", EnsembleId.PATH);
+
     /** The restored tree has no ephemerals any more. */
     static ZnodeChanges between(SortedTree own, DataTree restored) throws IOException {
         long present = 0;
@@ -44,8 +49,7 @@ public record ZnodeChanges(
             boolean same = view.czxid() == stat.czxid && view.ctime() == stat.ctime;
             related |= same && stat.czxid > 0;
             replaced += same || stat.czxid == 0 ? 0 : 1;
-            changed +=
-                    hasSameContent(entry, view) || entry.path().equals("/zookeeper/config") ? 0 : 1;
+            changed += hasSameContent(entry, view) || OWN_ZNODES.contains(entry.path()) ? 0 : 1;
         }
         return new ZnodeChanges(
                 present, discarded, changed, restored.znodeCount() - shared, replaced, related);

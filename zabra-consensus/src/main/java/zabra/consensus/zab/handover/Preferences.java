@@ -20,6 +20,7 @@ public final class Preferences {
 
     private final Server server;
     private LeaderPreference own;
+    private boolean treeDiffers;
     private boolean changed;
     private final Map<Long, Turns> turns = new TreeMap<>();
 
@@ -29,7 +30,15 @@ public final class Preferences {
     }
 
     public LeaderPreference own() {
-        return own;
+        return treeDiffers ? LeaderPreference.LAST_RESORT : own;
+    }
+
+    /** A server with a wrong tree is the last resort. Returns whether that has changed. */
+    public boolean setTreeDiffers(boolean differs) {
+        boolean isNews = differs != treeDiffers;
+        treeDiffers = differs;
+        changed |= isNews;
+        return isNews;
     }
 
     /** Returns false if this server has that preference already. */

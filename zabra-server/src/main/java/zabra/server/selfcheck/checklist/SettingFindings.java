@@ -52,24 +52,11 @@ final class SettingFindings {
                 .limit(IGNORED_MAX)
                 .map(warning -> warning.endsWith("?") ? warning : warning + ".")
                 .forEach(text -> found.add(FindingKind.SETTING_IGNORED.found(text)));
-        config.ensemble().ifPresent(ensemble -> checkMember(config, ensemble, found));
+        config.ensemble().ifPresent(ensemble -> checkMember(ensemble, found));
         return found;
     }
 
-    private static void checkMember(
-            ServerConfig config, EnsembleConfig ensemble, List<Finding> found) {
-        boolean unnamed = config.identity().cluster().isEmpty();
-        boolean votesEmpty = !ensemble.mayBegin() && config.storage().recovery().autocreate();
-        if (unnamed || votesEmpty) {
-            String missing =
-                    unnamed
-                            ? "Set the same cluster.name on all servers."
-                            : "Set db.autocreate=agreed.";
-            found.add(
-                    FindingKind.DISK_UNGUARDED.found(
-                            "A server that starts with an empty or wrong disk can lose writes.",
-                            unnamed && votesEmpty ? FindingKind.DISK_UNGUARDED.advice() : missing));
-        }
+    private static void checkMember(EnsembleConfig ensemble, List<Finding> found) {
         if (admitsStrangers(ensemble.ports())) {
             found.add(
                     FindingKind.JOIN_OPEN.found(

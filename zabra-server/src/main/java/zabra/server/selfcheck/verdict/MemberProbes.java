@@ -120,6 +120,25 @@ public final class MemberProbes {
         return judge(probe -> probe.answer.join());
     }
 
+    /** The other voters that run as single servers, and have transactions. */
+    public Set<Long> singleServersWithData() {
+        Membership all = status.member().orElseThrow().membership();
+        Map<Long, CompletableFuture<Optional<String>>> asked = new HashMap<>();
+        for (long voter : all.voters()) {
+            if (voter != ownId) {
+                Optional<PeerAddress> at = address(all.members().get(voter), all);
+                asked.put(voter, Survey.start(() -> at.flatMap(client.get()::ask)));
+            }
+        }
+        asked.values().removeIf(answer -> answer.join().filter(MemberProbes::isSingle).isEmpty());
+        return Set.copyOf(asked.keySet());
+    }
+
+    private static boolean isSingle(String srvr) {
+        WordAnswer answer = new WordAnswer(srvr);
+        return answer.mode().equals("standalone") && answer.zxid().orElse(0) > 0;
+    }
+
     private Judge judge(Function<Probe, Optional<Sighting>> result) {
         Optional<QuorumStatus> member = status.member();
         return Judge.of(

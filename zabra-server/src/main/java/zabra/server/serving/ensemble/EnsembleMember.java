@@ -123,7 +123,8 @@ public final class EnsembleMember {
                         zabOptions(config, member, memory),
                         state,
                         network.port(),
-                        member.clients());
+                        member.clients(),
+                        true);
     }
 
     private Optional<QuorumLogins> withHosts(Optional<QuorumLogins> logins) {

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Census;
@@ -28,6 +30,10 @@ public final class QuorumMonitor {
     /** Longer than the restart of a follower. */
     private static final long FOLLOWERS_MILLIS = 60_000;
 
+    private static final String FOREIGN =
+            "the two servers have the data of different ensembles. See \"The disk of another"
+                    + " ensemble\" in docs/recovery.md";
+
     private final long sid;
     private final Supplier<Membership> members;
     private final Supplier<List<Contact>> contacts;
@@ -35,11 +41,15 @@ public final class QuorumMonitor {
     private final WarningBackoff fewFollowers;
 
     private final Set<Long> withoutData = ConcurrentHashMap.newKeySet();
+    private final Set<Long> foreign = ConcurrentHashMap.newKeySet();
     private final List<String> startNotes = new CopyOnWriteArrayList<>();
     private final Membership membersAtStart;
     private volatile MemberView view = MemberView.LOOKING;
     private volatile String lookingBecause = "";
     private volatile Optional<Abstention> abstention = Optional.empty();
+
+    /** The absent voters that this server waits for, because it has no data. */
+    private volatile List<Long> awaited = List.of();
 
     /** Replica thread only. */
     private boolean ticked;
@@ -89,6 +99,25 @@ public final class QuorumMonitor {
     /** As {@link zabra.peer.port.PeerEvents#abstains}. */
     void abstains(Optional<Abstention> why) {
         abstention = why;
+    }
+
+    /**
+     * As {@link zabra.peer.port.PeerEvents#foreignData}.
+     *
+     * @return an error, if this is news
+     */
+    Optional<String> foreignData(long other, boolean isForeign) {
+        if (!isForeign) {
+            foreign.remove(other);
+        }
+        return isForeign && foreign.add(other)
+                ? Optional.of("This server ignores server " + other + ": " + FOREIGN)
+                : Optional.empty();
+    }
+
+    /** As {@link zabra.peer.port.PeerEvents#waitsFor}. */
+    void waitsFor(SortedSet<Long> voters) {
+        awaited = List.copyOf(voters);
     }
 
     /** As {@link zabra.peer.port.PeerEvents#voted}. Any thread. */
@@ -171,7 +200,9 @@ public final class QuorumMonitor {
             }
             if (other.connected()) {
                 answering.add(other.sid());
-                if (withoutData.contains(other.sid())) {
+                if (foreign.contains(other.sid())) {
+                    missing.add(about(other, FOREIGN));
+                } else if (withoutData.contains(other.sid())) {
                     missing.add(
                             about(
                                     other,
@@ -191,18 +222,29 @@ public final class QuorumMonitor {
                 + membership.voters().size()
                 + " voters answer."
                 + (quorum ? state() : "")
-                + abstention.map(QuorumMonitor::describe).orElse("")
+                + abstention.map(this::describe).orElse("")
                 + String.join("", missing)
                 + (!quorum && membership.hasSameMembers(membersAtStart)
                         ? String.join("", startNotes)
                         : "");
     }
 
-    private static String describe(Abstention why) {
+    private String describe(Abstention why) {
         String text = " This server does not vote, because " + why.text() + ".";
-        return why == Abstention.WITHOUT_LOG
-                ? text + " See \"A lost log\" in docs/recovery.md."
-                : text;
+        if (why == Abstention.RESTORED || view.role() != Role.LOOKING) {
+            return text;
+        }
+        List<Long> voters = awaited;
+        String servers =
+                (voters.size() == 1 ? "server " : "servers ")
+                        + voters.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        String advice =
+                voters.isEmpty()
+                        ? " If no leader comes, see"
+                        : " It waits for %s, which may have writes that no running server has."
+                                        .formatted(servers)
+                                + " Start %s. If that data is lost, too, see".formatted(servers);
+        return text + advice + " \"A server waits for others\" in docs/recovery.md.";
     }
 
     /** Describes the state of a member that reaches a quorum but does not serve. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -282,6 +283,16 @@ public final class ServerEvents implements PeerEvents {
     @Override
     public void abstains(Optional<Abstention> why) {
         quorum.abstains(why);
+    }
+
+    @Override
+    public void waitsFor(SortedSet<Long> voters) {
+        quorum.waitsFor(voters);
+    }
+
+    @Override
+    public void foreignData(long sid, boolean foreign) {
+        quorum.foreignData(sid, foreign).ifPresent(LOG::error);
     }
 
     @Override

@@ -8,6 +8,8 @@ import zabra.peer.access.StoredAccess;
 import zabra.peer.access.TreeRules;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.Paths;
+import zabra.protocol.Slice;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.protocol.txn.LoggedTxn;
@@ -17,26 +19,35 @@ import zabra.storage.LogCursor;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
+import zabra.tree.EnsembleId;
 
-/** Follows the access rules through a snapshot and the log, without building the tree. */
-public final class RuleSearch extends EmptyVisitor {
-
-    private TreeRules rules = TreeRules.NONE;
-    private boolean ephemeral;
-
-    private RuleSearch() {}
+/** Follows the servers' own znodes through a snapshot and the log, without building the tree. */
+public final class TreeSearch extends EmptyVisitor {
 
     /**
-     * The rules at the end of the files; empty if damage hides them. Damage must not prevent a
+     * @param ensembleId see {@link EnsembleId}
+     * @param hasZnodes whether the snapshot has a znode of a client, or the log creates one
+     */
+    public record Found(TreeRules rules, long ensembleId, boolean hasZnodes) {}
+
+    private TreeRules rules = TreeRules.NONE;
+    private long ensembleId;
+    private boolean hasZnodes;
+    private boolean ephemeral;
+
+    private TreeSearch() {}
+
+    /**
+     * The facts at the end of the files; empty if damage hides them. Damage must not prevent a
      * restore.
      */
-    public static Optional<TreeRules> in(StoredHistory files, LastWrite end) throws IOException {
+    public static Optional<Found> in(StoredHistory files, LastWrite end) throws IOException {
         if (end.damaged()) {
             return Optional.empty();
         }
         for (StoredHistory.DataFile snapshot : files.snapshots()) {
             try {
-                return new RuleSearch().read(files, snapshot, end.zxid());
+                return new TreeSearch().read(files, snapshot, end.zxid());
             } catch (IOException | StorageException | MarshallingException e) {
                 // An older snapshot may be intact.
             }
@@ -44,7 +55,7 @@ public final class RuleSearch extends EmptyVisitor {
         return Optional.empty();
     }
 
-    private Optional<TreeRules> read(StoredHistory files, StoredHistory.DataFile snapshot, long end)
+    private Optional<Found> read(StoredHistory files, StoredHistory.DataFile snapshot, long end)
             throws IOException {
         SnapshotReader.read(files.snapshotDisk(), snapshot.name(), this);
         long reached = snapshot.zxid();
@@ -52,14 +63,24 @@ public final class RuleSearch extends EmptyVisitor {
             while (reached < end && cursor.next()) {
                 LoggedTxn logged = cursor.txn();
                 apply(logged.txn(), logged.timeMillis());
+                follow(logged.txn());
                 reached = cursor.zxid();
             }
         }
-        return reached < end ? Optional.empty() : Optional.of(ephemeral ? TreeRules.NONE : rules);
+        return reached < end
+                ? Optional.empty()
+                : Optional.of(new Found(ephemeral ? TreeRules.NONE : rules, ensembleId, hasZnodes));
     }
 
     @Override
     public void znode(ZnodeRecord znode) {
+        hasZnodes = hasZnodes || (znode.pathLength > 0 && !Paths.isIn(znode.path(), "/zookeeper"));
+        if (znode.pathLength == EnsembleId.PATH.length()
+                && znode.path().equals(EnsembleId.PATH)
+                && znode.dataLength > 0) {
+            Slice data = new Slice(znode.dataBytes, znode.dataOffset, znode.dataLength);
+            ensembleId = EnsembleId.of(data, znode.version);
+        }
         if (znode.pathLength == StoredAccess.PATH.length()
                 && znode.path().equals(StoredAccess.PATH)) {
             long owner = znode.ephemeralOwner;
@@ -76,6 +97,18 @@ public final class RuleSearch extends EmptyVisitor {
                                         znode.dataOffset + znode.dataLength),
                                 znode.mtime);
             }
+        }
+    }
+
+    private void follow(Txn txn) {
+        if (txn instanceof Txn.Multi multi && !multi.isFailed()) {
+            multi.parts().forEach(this::follow);
+        } else if (txn instanceof Txn.SetData write) {
+            if (write.path().equals(EnsembleId.PATH)) {
+                ensembleId = EnsembleId.of(write.data(), write.version());
+            }
+        } else if (txn instanceof Txn.WithData) {
+            hasZnodes = true;
         }
     }
 

@@ -1,0 +1,109 @@
+package zabra.consensus.zab;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import zabra.consensus.election.Election;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
+
+/**
+ * What the other voters have told a server that has no data. Each server votes for the best history
+ * that it knows, so a vote covers the data of its sender.
+ *
+ * <p>The first vote on a connection proves nothing. A server repeats its last vote on each new
+ * connection, and that vote can be from the first election of an ensemble that now has data.
+ */
+final class Attendance {
+    /** What a voter does. */
+    enum Presence {
+        /** There is no connection. */
+        ABSENT,
+        /** The voter is connected, and has sent no vote that counts. */
+        SILENT,
+        /** The voter leads, or has a leader. */
+        SETTLED,
+        /** The voter has no data, and does not vote. */
+        EMPTY,
+        /** The voter has files that it cannot use, or waits after a restore. */
+        ABSTAINING,
+        /** The voter votes, and knows no server that has had a transaction or a leader. */
+        NEW,
+        /** The voter votes for a server that has had a transaction or a leader. */
+        WITH_DATA
+    }
+
+    private final Set<Long> connected = new TreeSet<>();
+
+    /** The voters that have sent a vote on their present connection. */
+    private final Set<Long> heard = new TreeSet<>();
+
+    /** The last vote of each connected voter in this election, unless it proves nothing. */
+    private final Map<Long, Notification> votes = new TreeMap<>();
+
+    /** The voters that have shown, at any time since the start, that the ensemble is not new. */
+    private final Set<Long> witnesses = new TreeSet<>();
+
+    /** A new election begins. Each voter must vote again. */
+    void clear() {
+        votes.clear();
+    }
+
+    void reachable(long voter, boolean reachable) {
+        heard.remove(voter);
+        votes.remove(voter);
+        if (reachable) {
+            connected.add(voter);
+        } else {
+            connected.remove(voter);
+        }
+    }
+
+    void voted(long voter, Notification vote) {
+        connected.add(voter);
+        if (!heard.add(voter) || vote.state() != PeerState.LOOKING) {
+            votes.put(voter, vote);
+        }
+        if (vote.zxid() > 0 || vote.peerEpoch() > 0) {
+            witnesses.add(voter);
+        }
+    }
+
+    /** That voter runs as a single server, and has transactions. */
+    void runsAlone(long voter) {
+        witnesses.add(voter);
+    }
+
+    boolean isWitness(long voter) {
+        return witnesses.contains(voter);
+    }
+
+    /** Whether the voter must be asked for another vote. */
+    boolean needsAnswer(long voter) {
+        return heard.contains(voter) && !votes.containsKey(voter);
+    }
+
+    Optional<Notification> vote(long voter) {
+        return Optional.ofNullable(votes.get(voter));
+    }
+
+    Presence presence(long voter) {
+        Notification vote = votes.get(voter);
+        if (vote == null) {
+            return connected.contains(voter) ? Presence.SILENT : Presence.ABSENT;
+        }
+        if (vote.state() != PeerState.LOOKING) {
+            return Presence.SETTLED;
+        }
+        if (vote.zxid() == Election.NO_DATABASE) {
+            return vote.empty() || vote.peerEpoch() <= 0 ? Presence.EMPTY : Presence.ABSTAINING;
+        }
+        // A server that takes itself for an observer names the lowest zxid, whatever data it has.
+        if (vote.zxid() == Long.MIN_VALUE) {
+            return Presence.SILENT;
+        }
+        return vote.zxid() > 0 || vote.peerEpoch() > 0 ? Presence.WITH_DATA : Presence.NEW;
+    }
+}

@@ -1,0 +1,281 @@
+package zabra.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import zabra.consensus.zab.Autocreate;
+import zabra.fixtures.PlantedBug;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.simulator.check.Violation;
+import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Machine;
+
+/** Voters without data, under the default settings: each row of the rule, and its planted bug. */
+final class LostDataScenariosTest {
+    private static final int SEEDS = 4;
+
+    /** Longer than any wait of the rule. */
+    private static final long LONG_MILLIS = 30_000;
+
+    enum Scenario {
+        AN_EMPTY_VOTER_WAITS_FOR_THE_THIRD(3, it -> it.waitsForTheThird(Machine::replaceDisk)),
+        A_VOTER_WITHOUT_ITS_LOG_WAITS_FOR_THE_THIRD(
+                3, it -> it.waitsForTheThird(LostDataScenariosTest::loseLog)),
+        ONE_OF_TWO_GETS_AN_EMPTY_DISK(2, it -> it.heals(Machine::replaceDisk)),
+        ONE_OF_TWO_IS_DAMAGED(2, it -> it.heals(Run::damage)),
+        ONE_OF_TWO_LOSES_ITS_LOG(2, it -> it.heals(LostDataScenariosTest::loseLog)),
+        ONE_OF_FOUR_IS_EMPTY_AND_ONE_IS_DOWN(4, Run::healsBesideAnAbsentVoter),
+        TWO_EMPTY_VOTERS_COPY_THE_THIRD(3, Run::copyTheSurvivor),
+        THREE_EMPTY_VOTERS_COPY_TWO(5, Run::copyTwoSurvivors),
+        TWO_EMPTY_VOTERS_WAIT_FOR_A_VOTER_THAT_THEY_HAVE_HEARD(3, Run::waitForTheSurvivor),
+        TWO_EMPTY_VOTERS_WAIT_FOR_A_SINGLE_SERVER(3, Run::waitForASingleServer),
+        NOBODY_GIVES_UP_A_DAMAGED_VOTER(3, Run::waitBesideADamagedVoter),
+        ALL_VOTERS_LOSE_THEIR_LOGS(3, Run::goOnFromSnapshots),
+        TWO_OF_THREE_BEGIN(3, Run::beginWithoutTheThird),
+        WITH_AGREED_TWO_OF_THREE_WAIT(3, Run::waitWithAgreed),
+        A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE(3, Run::keepTheOldData);
+
+        private final int voters;
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final Consumer<Run> steps;
+
+        Scenario(int voters, Consumer<Run> steps) {
+            this.voters = voters;
+            this.steps = steps;
+        }
+
+        void run() {
+            for (long seed = 1; seed <= SEEDS; seed++) {
+                steps.accept(new Run(ScriptedEnsemble.ofVoters(seed, voters)));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void holds(Scenario scenario) {
+        scenario.run();
+    }
+
+    /** Runs in the class loader of the planted bug. */
+    public record Verdict(String scenario) implements Supplier<String> {
+        @Override
+        public String get() {
+            try {
+                Scenario.valueOf(scenario).run();
+                return "holds";
+            } catch (AssertionError | Violation broken) {
+                return "broken";
+            }
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({
+        "an empty voter helps any quorum, AN_EMPTY_VOTER_WAITS_FOR_THE_THIRD",
+        "a voter without its log does not wait, A_VOTER_WITHOUT_ITS_LOG_WAITS_FOR_THE_THIRD",
+        "a voter without data helps nobody, ONE_OF_TWO_IS_DAMAGED",
+        "empty voters wait although all run, TWO_EMPTY_VOTERS_COPY_THE_THIRD",
+        "empty voters forget what they heard,"
+                + " TWO_EMPTY_VOTERS_WAIT_FOR_A_VOTER_THAT_THEY_HAVE_HEARD",
+        "an empty voter gives up a damaged one, NOBODY_GIVES_UP_A_DAMAGED_VOTER",
+        "a first start needs all voters, TWO_OF_THREE_BEGIN",
+        "no server knows its ensemble, A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE"
+    })
+    void findsThePlantedBug(String bug, String scenario, @TempDir Path directory) throws Exception {
+        assertThat(PlantedBug.named(bug).run(Verdict.class, directory, scenario))
+                .isEqualTo("broken");
+    }
+
+    static void loseLog(Machine machine) {
+        try {
+            for (String name : machine.logDisk().list()) {
+                if (name.startsWith("log.")) {
+                    machine.logDisk().delete(name);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        machine.corruption().filesLost();
+    }
+
+    /** One ensemble, whose servers have not read their disks yet. */
+    private static final class Run {
+        private final ScriptedEnsemble ensemble;
+        private final List<Machine> all;
+
+        Run(ScriptedEnsemble ensemble) {
+            this.ensemble = ensemble;
+            all = ensemble.machines();
+            all.forEach(Machine::calm);
+        }
+
+        static void damage(Machine machine) {
+            machine.corruption().damage("snapshot.");
+            assertThat(machine.corruption().awaitsRepair()).isTrue();
+        }
+
+        void waitsForTheThird(Consumer<Machine> loss) {
+            ScriptedClient client = write("/a");
+            Machine leader = ensemble.leader();
+            Machine lost = ensemble.follower(0);
+            Machine lagging = ensemble.follower(1);
+            ensemble.delay(lagging, QuorumMessage.Proposal.class);
+            ensemble.complete(client.create("/b"));
+            ensemble.killAll();
+            loss.accept(lost);
+
+            ensemble.start(lost, lagging);
+            assertNobodyServes();
+            ensemble.start(leader);
+            assertAllHave("/b");
+        }
+
+        void heals(Consumer<Machine> loss) {
+            write("/a");
+            for (Machine machine : all) {
+                machine.kill();
+                loss.accept(machine);
+                ensemble.start(machine);
+                assertAllHave("/a");
+                write("/b" + machine.sid());
+            }
+        }
+
+        void healsBesideAnAbsentVoter() {
+            write("/a");
+            ensemble.killAll();
+            all.get(3).replaceDisk();
+            ensemble.start(all.get(1), all.get(2), all.get(3));
+            assertAllHave("/a");
+        }
+
+        void copyTheSurvivor() {
+            loseAllDisksBut(1);
+            all.forEach(ensemble::start);
+            assertAllHave("/a");
+        }
+
+        void copyTwoSurvivors() {
+            loseAllDisksBut(2);
+            all.subList(0, 4).forEach(ensemble::start);
+            assertNobodyServes();
+            ensemble.start(all.get(4));
+            assertAllHave("/a");
+        }
+
+        void waitForTheSurvivor() {
+            loseAllDisksBut(1);
+            ensemble.start(all.get(0), all.get(1));
+            assertNobodyServes();
+            all.get(0).kill();
+            ensemble.start(all.get(2));
+            assertNobodyServes();
+            ensemble.start(all.get(0));
+            assertAllHave("/a");
+        }
+
+        void waitForASingleServer() {
+            all.get(0).kill();
+            ensemble.run(1_000);
+            all.subList(1, 3).forEach(each -> each.member().singleServers(Set.of(1L)));
+            assertNobodyServes();
+            ensemble.start(all.get(0));
+            ensemble.serving();
+        }
+
+        void waitBesideADamagedVoter() {
+            write("/a");
+            ensemble.judgingNothing().killAll();
+            damage(all.get(2));
+            all.get(1).replaceDisk();
+            all.forEach(ensemble::start);
+            assertNobodyServes();
+        }
+
+        void goOnFromSnapshots() {
+            write("/a");
+            ensemble.judgingNothing().killAll();
+            all.forEach(LostDataScenariosTest::loseLog);
+            ensemble.start(all.get(0), all.get(1));
+            assertNobodyServes();
+            ensemble.start(all.get(2));
+            write("/b");
+            assertThat(all).anyMatch(each -> each.disk().exists("lostLog"));
+        }
+
+        void beginWithoutTheThird() {
+            all.get(2).kill();
+            write("/a");
+            ensemble.start(all.get(2));
+            assertAllHave("/a");
+        }
+
+        void waitWithAgreed() {
+            all.forEach(each -> each.setAutocreate(Autocreate.AGREED));
+            all.get(2).kill();
+            assertNobodyServes();
+            ensemble.start(all.get(2));
+            ensemble.serving();
+        }
+
+        /** The new ensemble has the higher epoch, and no znode that contradicts the old one. */
+        void keepTheOldData() {
+            loseAllDisksBut(1);
+            for (int start = 0; start < 3; start++) {
+                ensemble.killAll();
+                ensemble.start(all.get(1), all.get(2));
+                ensemble.serving().run(1_000);
+            }
+            int joins = ensemble.sent(QuorumMessage.FollowerInfo.class).size();
+            ensemble.start(all.get(0));
+            ensemble.run(LONG_MILLIS);
+            assertThat(all.get(0).isServing()).isFalse();
+            assertThat(ensemble.sent(QuorumMessage.FollowerInfo.class)).hasSize(joins);
+        }
+
+        /** The first machines keep the znode {@code /a}. */
+        private void loseAllDisksBut(int survivors) {
+            write("/a");
+            ensemble.run(1_000);
+            ensemble.judgingNothing().killAll();
+            all.subList(survivors, all.size()).forEach(Machine::replaceDisk);
+        }
+
+        private ScriptedClient write(String path) {
+            ScriptedClient client = ensemble.serving().connect(running().findFirst().orElseThrow());
+            ensemble.complete(client.create(path));
+            ensemble.run(100);
+            return client;
+        }
+
+        private Stream<Machine> running() {
+            return all.stream().filter(Machine::isUp);
+        }
+
+        private void assertNobodyServes() {
+            ensemble.run(LONG_MILLIS);
+            assertThat(all).noneMatch(Machine::isServing);
+        }
+
+        private void assertAllHave(String path) {
+            ensemble.serving().run(5_000);
+            running().forEach(each -> ensemble.complete(ensemble.connect(each).get(path, false)));
+        }
+    }
+}
