@@ -78,6 +78,9 @@ final class Proposals {
             throw new Breach(
                     "it proposed " + Zxid.toString(zxid) + " after " + Zxid.toString(received));
         }
+        if (!ranges && snapshot < 0 && Zxid.epoch(zxid) != Zxid.epoch(received)) {
+            compareAgain(zxid);
+        }
         if (!compared) {
             compare(proposal);
         }
@@ -86,6 +89,23 @@ final class Proposals {
         if (stage == Stage.LIVE) {
             history.append(proposal);
         }
+    }
+
+    /**
+     * Requires another comparison at the first transaction of an epoch. ZooKeeper can leave the end
+     * of the previous epoch out of a DIFF, and only a digest shows that. The comparison needs all
+     * earlier transactions in the tree, so without them this server asks for the whole state.
+     */
+    private void compareAgain(long first) throws Breach {
+        if (!pending.isEmpty() || !committedWhileHolding.isEmpty()) {
+            history.dispute();
+            throw new Breach(
+                    "it proposed "
+                            + Zxid.toString(first)
+                            + " before this server could apply "
+                            + Zxid.toString(received));
+        }
+        compared = false;
     }
 
     /**
