@@ -53,11 +53,13 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
         int end = all.byName(newest.zxid());
         int first = all.searchNear(all.byName(snapshotZxid + 1), end, last.zxid);
         LastWrite latest = last;
+        boolean damaged = last.damaged;
         for (StorageNames.Named log : all.files().subList(first, end)) {
             LastWrite other = ofLog(all.logs(), log.name());
             latest = other.zxid > latest.zxid ? other : latest;
+            damaged |= other.damaged;
         }
-        return latest;
+        return new LastWrite(latest.zxid, latest.timeMillis, damaged);
     }
 
     private static LastWrite ofLog(Disk logs, String name) {

@@ -21,7 +21,8 @@ import zabra.protocol.Zxid;
  *
  * <p>ZooKeeper may have logged a transaction several times. Only the first copy is handed out. A
  * later copy with other content is damage. Its files may then overlap, so the reader continues with
- * the lowest zxid of all files.
+ * the lowest zxid of all files. A repeat can replace a damaged record, but it may end before the
+ * damaged file does. So the history must also reach the records behind the damage.
  */
 final class LogHistory implements Closeable {
     private static final int REMAINS_SEARCHED = 2 << 20;
@@ -34,6 +35,14 @@ final class LogHistory implements Closeable {
      */
     private record Rest(long zxid, String file, long offset, long recordBefore) {}
 
+    /** A file whose records ended in damage. */
+    private record Damage(String file, LogTail tail) {
+        StorageException refusal() {
+            return new StorageException(file + ": offset " + tail.end() + ": " + tail.reason())
+                    .withAdvice();
+        }
+    }
+
     private final Disk disk;
     private final OverlappingLogs overlapping;
     private final List<StorageNames.Named> files;
@@ -45,6 +54,9 @@ final class LogHistory implements Closeable {
 
     /** Files whose records ended, and that nothing has explained yet; their readers are open. */
     private final List<TxnLogReader> ended = new ArrayList<>();
+
+    /** Damaged files that another file has continued, and that may have later transactions. */
+    private final List<Damage> continued = new ArrayList<>();
 
     private final FirstCopies firstCopies = new FirstCopies(this::open);
 
@@ -321,11 +333,30 @@ final class LogHistory implements Closeable {
         if (zxid != previous + 1) {
             checkNothingBetween(zxid);
             checkNothingTakenBack(zxid);
-            for (TxnLogReader end : ended) {
-                refuseDamage(end, end.tail());
+            checkNothingBehindDamage();
+        }
+        for (TxnLogReader end : ended) {
+            LogTail tail = end.tail();
+            if (zxid != previous + 1) {
+                refuseDamage(end, tail);
+            } else if (tail.kind() == LogTail.Kind.DAMAGED) {
+                continued.add(new Damage(end.describe(), tail));
             }
         }
         closeEnded();
+        if (recordBefore < 0) {
+            // The server has begun a file here, so an unreadable end of an older one hides nothing.
+            continued.removeIf(each -> each.tail.lastIntact() <= zxid);
+        }
+    }
+
+    /** Refuses to end the history or an epoch while a damaged file may have more of it. */
+    private void checkNothingBehindDamage() {
+        for (Damage each : continued) {
+            if (each.tail.lastIntact() > previous || !each.tail.endsIntact()) {
+                throw each.refusal();
+            }
+        }
     }
 
     private void checkNothingBetween(long zxid) {
@@ -378,9 +409,7 @@ final class LogHistory implements Closeable {
 
     static void refuseDamage(TxnLogReader end, LogTail tail) {
         if (tail.kind() == LogTail.Kind.DAMAGED) {
-            throw new StorageException(
-                            end.describe() + ": offset " + end.end() + ": " + tail.reason())
-                    .withAdvice();
+            throw new Damage(end.describe(), tail).refusal();
         }
     }
 
@@ -391,6 +420,7 @@ final class LogHistory implements Closeable {
      * @throws StorageException where transactions that may have been acknowledged are damaged
      */
     void checkEnd() throws IOException {
+        checkNothingBehindDamage();
         for (TxnLogReader end : ended) {
             refuseDamage(end, end.liveTail());
         }
@@ -420,6 +450,7 @@ final class LogHistory implements Closeable {
                 return true;
             }
         }
+        checkNothingBehindDamage();
         return false;
     }
 

@@ -16,8 +16,15 @@ import java.util.zip.Adler32;
  *
  * @param end the file offset where the good data ends
  * @param reason what is wrong, for people; empty for a clean end
+ * @param lastIntact the greatest zxid of the intact records behind damage; -1 if there are none,
+ *     and {@link Long#MAX_VALUE} if the damage is too large for a search
+ * @param endsIntact whether the data behind damage ends with an intact record
  */
-public record LogTail(Kind kind, long end, String reason) {
+public record LogTail(Kind kind, long end, String reason, long lastIntact, boolean endsIntact) {
+    public LogTail(Kind kind, long end, String reason) {
+        this(kind, end, reason, -1, false);
+    }
+
     /** The verdict. */
     public enum Kind {
         /** Nothing but zeros, or a batch mark, follows. */
@@ -59,7 +66,7 @@ public record LogTail(Kind kind, long end, String reason) {
             return new LogTail(Kind.TORN, end, "the beginning of a record without its end");
         }
         if (dataEnd - end > TAIL_MAX) {
-            return damaged(end, "more than " + TAIL_MAX + " bytes follow a damaged record");
+            return unsearched(end, "more than " + TAIL_MAX + " bytes follow a damaged record");
         }
         // A payload may end in zeros: one that lacks only its end byte needs them.
         int length = (int) (dataEnd - end);
@@ -69,8 +76,8 @@ public record LogTail(Kind kind, long end, String reason) {
         return new Judge(bytes, length, end, log.isMarked()).verdict();
     }
 
-    private static LogTail damaged(long end, String reason) {
-        return new LogTail(Kind.DAMAGED, end, reason);
+    private static LogTail unsearched(long end, String reason) {
+        return new LogTail(Kind.DAMAGED, end, reason, Long.MAX_VALUE, false);
     }
 
     private static boolean isMarkFor(byte[] bytes, int at, int limit, long end) {
@@ -111,6 +118,12 @@ public record LogTail(Kind kind, long end, String reason) {
         /** The last batch mark; -1 where there is none. */
         private int mark = -1;
 
+        /** The greatest zxid of the complete records after the bad one; -1 if there are none. */
+        private long lastIntact = -1;
+
+        /** Where the last of those records ends. */
+        private int intactEnd;
+
         Judge(byte[] bytes, int length, long base, boolean marked) {
             this.bytes = bytes;
             this.length = length;
@@ -122,7 +135,7 @@ public record LogTail(Kind kind, long end, String reason) {
         LogTail verdict() {
             search();
             if (summed > SUM_MAX) {
-                return damaged(base, "unreadable data follows");
+                return unsearched(base, "unreadable data follows");
             }
             if (mark >= 0) {
                 return besideMark();
@@ -131,7 +144,6 @@ public record LogTail(Kind kind, long end, String reason) {
                 return marked && isTorn(nextRecord)
                         ? torn("parts of the last batch were not written")
                         : damaged(
-                                base,
                                 "a damaged record, with intact ones after it at offset "
                                         + (base + nextRecord));
             }
@@ -143,16 +155,13 @@ public record LogTail(Kind kind, long end, String reason) {
             long start = LogFormat.markBatchStart(bytes, mark);
             if (base < start) {
                 return damaged(
-                        base,
                         "a damaged record before offset "
                                 + start
                                 + ", where everything had been synced");
             }
             return isTorn(Math.min(nextRecord, mark))
                     ? torn("parts of the last batch were not written")
-                    : damaged(
-                            base,
-                            "a damaged record in the last batch, which was written completely");
+                    : damaged("a damaged record in the last batch, which was written completely");
         }
 
         /** Nothing good follows: one bad record, perhaps with more bad ones after it. */
@@ -163,8 +172,7 @@ public record LogTail(Kind kind, long end, String reason) {
             boolean plausible = claimed >= LogFormat.PAYLOAD_MIN;
             if (bytes[length - 1] == LogFormat.END_OF_RECORD
                     && hasSum(LogFormat.PREFIX_LENGTH, length - LogFormat.FRAME_LENGTH, crc)) {
-                return damaged(
-                        base, "the last record's length is damaged, but its content is intact");
+                return damaged("the last record's length is damaged, but its content is intact");
             }
             if (plausible && hasSum(LogFormat.PREFIX_LENGTH, claimed, crc)) {
                 return claimedEnd > length
@@ -172,14 +180,19 @@ public record LogTail(Kind kind, long end, String reason) {
                                 Kind.END_BYTE_MISSING,
                                 base + claimedEnd,
                                 "the last record lacks its end byte")
-                        : damaged(base, "the last record's end byte is damaged");
+                        : damaged("the last record's end byte is damaged");
             }
             if (plausible && claimedEnd > length) {
                 return torn("a record that was not written completely");
             }
             return isTorn(length)
                     ? torn("parts of the last batch were not written")
-                    : damaged(base, "the last record is damaged (its checksum is wrong)");
+                    : damaged("the last record is damaged (its checksum is wrong)");
+        }
+
+        private LogTail damaged(String reason) {
+            boolean endsIntact = intactEnd == (mark >= 0 ? mark : length);
+            return new LogTail(Kind.DAMAGED, base, reason, lastIntact, endsIntact);
         }
 
         private LogTail torn(String reason) {
@@ -203,8 +216,11 @@ public record LogTail(Kind kind, long end, String reason) {
                 if (LogFormat.isMark(bytes, at, bytes.length)
                         && LogFormat.markBatchEnd(bytes, at) == base + at) {
                     mark = at;
-                } else if (nextRecord == length && isRecord(at)) {
-                    nextRecord = at;
+                } else if (at >= intactEnd && isRecord(at)) {
+                    nextRecord = Math.min(nextRecord, at);
+                    long zxid = LogFormat.zxid(bytes, at + LogFormat.PREFIX_LENGTH);
+                    lastIntact = Math.max(lastIntact, zxid);
+                    intactEnd = at + LogFormat.FRAME_LENGTH + LogFormat.getInt(bytes, at + 8);
                 }
             }
         }

@@ -24,7 +24,7 @@ record OverlappingLogs(Disk logs, List<StorageNames.Named> files) {
     private static final int ORDINARY_FILES = 2;
 
     /**
-     * @param highest the greatest zxid in a file
+     * @param highest the greatest zxid in a file, also behind a damaged record
      * @param repeats whether a zxid is not above all earlier ones in that file
      */
     private record Span(long highest, boolean repeats) {}
@@ -110,7 +110,7 @@ record OverlappingLogs(Disk logs, List<StorageNames.Named> files) {
             repeats |= reader.zxid() <= highest;
             highest = Math.max(highest, reader.zxid());
         }
-        return Optional.of(new Span(highest, repeats));
+        return Optional.of(new Span(Math.max(highest, reader.tail().lastIntact()), repeats));
     }
 
     @FunctionalInterface

@@ -18,12 +18,14 @@ import java.util.zip.Adler32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Zxid;
 
 /** Each reader finds one history in a log in which ZooKeeper has repeated transactions. */
 final class RepeatedTxnsTest {
     private static final TxnLogOptions SMALL = new TxnLogOptions(0, 0, true);
     private static final int SNAP_COUNT = 12;
+    private static final String DAMAGE = "log.1: offset";
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final Snapshots snapshots = new Snapshots(disk, disk, Snapshots.Compression.NONE);
@@ -58,10 +60,8 @@ final class RepeatedTxnsTest {
     @MethodSource("seeds")
     void aBackupHasEachTransactionOnce(long seed) throws IOException {
         List<Long> history = failedJoins(seed);
-        ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        Backup.writeQuickly(disk, disk, archive, _ -> {}, new Backup.Listener() {});
         SimulatedDisk restored = new SimulatedDisk();
-        Backup.restore(new ByteArrayInputStream(archive.toByteArray()), restored, restored);
+        Backup.restore(new ByteArrayInputStream(backup()), restored, restored);
         assertThat(Histories.recover(restored).zxids).isEqualTo(history);
     }
 
@@ -187,6 +187,81 @@ final class RepeatedTxnsTest {
         write(1, 2, Zxid.of(1, 1), 3, Zxid.of(1, 2));
         assertThatThrownBy(() -> Histories.recover(disk))
                 .hasMessageContaining("0x3 does not follow 0x100000001: out of order");
+    }
+
+    @Test
+    void aShortRepeatDoesNotHideDamage() throws IOException {
+        writeWithRepeat(70);
+        damage(60, 60);
+        assertThatThrownBy(() -> Histories.recover(disk)).hasMessageContaining(DAMAGE);
+        assertThatThrownBy(this::backup).hasMessageContaining(DAMAGE);
+        assertThat(LastWrite.in(disk, disk).orElseThrow().damaged()).isTrue();
+        DamageSearch scrub = new DamageSearch(disk, disk, 100);
+        assertThat(scrub.inNewestState().orElseThrow()).contains(DAMAGE);
+        assertThat(scrub.inAllFiles()).containsOnlyKeys("log.1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 49, 55, 60, 65, 70})
+    void noReaderPassesDamageBehindAShortRepeat(long after) throws IOException {
+        writeWithRepeat(70);
+        damage(60, 60);
+        assertThatThrownBy(() -> read(after)).hasMessageContaining(DAMAGE);
+        write(Zxid.of(1, 1));
+        assertThatThrownBy(() -> read(after)).hasMessageContaining(DAMAGE);
+        assertThatThrownBy(() -> sendAfter(after, Zxid.of(1, 1))).hasMessageContaining(DAMAGE);
+    }
+
+    @Test
+    void aRepeatDoesNotHideAnUnreadableEnd() throws IOException {
+        writeWithRepeat(97);
+        damage(95, 100);
+        assertThatThrownBy(() -> Histories.recover(disk)).hasMessageContaining(DAMAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100, 120})
+    void aRepeatOfAllThatFollowsMendsDamage(long last) throws IOException {
+        writeWithRepeat(last);
+        damage(60, 60);
+        assertThat(Histories.recover(disk).zxids).hasSize((int) last);
+        write(Zxid.of(1, 1));
+        assertThat(sendAfter(65, Zxid.of(1, 1))).hasSize((int) last - 65 + 1);
+    }
+
+    @Test
+    void aRepeatThatBeginsAtTheDamageDoesNotHideIt() throws IOException {
+        write(LongStream.rangeClosed(1, 100).toArray());
+        write(60, 61);
+        damage(60, 60);
+        assertThatThrownBy(() -> Histories.recover(disk)).hasMessageContaining(DAMAGE);
+    }
+
+    /** The first file has the transactions 1 to 100, and the second one begins again at 50. */
+    private void writeWithRepeat(long last) throws IOException {
+        snapshots.write(Histories.state(0, 1, 1));
+        write(LongStream.rangeClosed(1, 100).toArray());
+        write(LongStream.rangeClosed(50, last).toArray());
+    }
+
+    /** Flips a bit in each of these records of the first file. */
+    private void damage(int first, int last) throws IOException {
+        int length = payload(1).length + LogFormat.FRAME_LENGTH;
+        try (DiskFile file = disk.open("log.1")) {
+            byte[] one = new byte[1];
+            for (long record = first; record <= last; record++) {
+                long position = LogFormat.HEADER_LENGTH + record * length - 2;
+                file.read(position, one, 0, 1);
+                one[0] ^= 1;
+                file.write(position, one, 0, 1);
+            }
+        }
+    }
+
+    private byte[] backup() throws IOException {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        Backup.writeQuickly(disk, disk, archive, _ -> {}, new Backup.Listener() {});
+        return archive.toByteArray();
     }
 
     /** The thread that logs the transactions of one attempt to join. */
