@@ -32,8 +32,7 @@ public final class Rules {
 
     public static Decision decide(Facts server, Request request) {
         return switch (request) {
-            case Request.Exact(long zxid) ->
-                    restored(server, new Content.Archive(), zxid, server.data().isMember());
+            case Request.Exact(long zxid) -> restored(server, new Content.Archive(), zxid);
             case Request.NewEpoch(SourceFacts source, EpochChoice choice) ->
                     newEpoch(server, source, choice);
             case Request.Back back -> back(server.data(), back);
@@ -118,24 +117,31 @@ public final class Rules {
                 return new Refusal.EpochTooLow(epoch, used, epochAfter(used));
             }
         }
-        // Files without epochs are those of a single server. An empty directory may be a member's.
-        return restored(
-                server, new Content.Tree(zxid), zxid, data.isMember() || !data.hasSnapshot());
+        return restored(server, new Content.Tree(zxid), zxid);
     }
 
-    private static Plan restored(Facts server, Content content, long zxid, boolean asMember) {
+    private static Plan restored(Facts server, Content content, long zxid) {
         Mode mode = content instanceof Content.Archive ? Mode.EXACT : Mode.NEW_EPOCH;
         Optional<RestoreMark> mark = Optional.of(new RestoreMark(zxid, wayBack(server), mode));
-        if (!asMember) {
+        StoredData data = server.data();
+        // Files without epochs are those of a single server. An empty directory may be a member's.
+        if (!data.isMember() && data.hasSnapshot()) {
             return new Plan(content, Optional.empty(), mark, Optional.empty());
         }
-        StoredData data = server.data();
         long epoch = Zxid.epoch(zxid);
+        HistoryEnd own = new HistoryEnd(epoch, zxid);
+        long accepted = epoch;
+        Optional<Exclusion> forgotten = Optional.empty();
+        if (mode == Mode.EXACT) {
+            // An archive keeps its epoch, so it would lose an election against a forgotten server.
+            EpochRange replaced = EpochRange.replacedBy(zxid, data);
+            accepted = replaced.accepted();
+            forgotten = Optional.of(replaced.excludedAfter(own));
+        }
         // The server keeps the promises that it has made to leaders.
-        Epochs epochs = new Epochs(Math.max(epoch, data.acceptedEpoch()), epoch);
+        Epochs epochs = new Epochs(Math.max(accepted, data.acceptedEpoch()), epoch);
         // The restored tree would win an election against writes that no command has counted.
-        Exclusion newerThanReplaced =
-                new Exclusion(new HistoryEnd(epoch, zxid), replacedEnd(data), epoch);
+        Exclusion newerThanReplaced = new Exclusion(own, replacedEnd(data), epoch, forgotten);
         return new Plan(content, Optional.of(epochs), mark, Optional.of(newerThanReplaced));
     }
 
@@ -196,7 +202,13 @@ public final class Rules {
 
     private static boolean mayHaveRestoredTree(StoredData data, long zxid) {
         long since = data.currentEpoch() - Zxid.epoch(zxid);
-        return data.isMember() && since > 0 && since < EPOCH_STEP && !data.isUnusedRestore();
+        // The zxid does not show the mode, and servers skip epochs after an exact restore.
+        boolean mayBeExact = data.mark().filter(mark -> mark.zxid() > zxid).isEmpty();
+        long end =
+                mayBeExact
+                        ? EpochRange.replacedBy(zxid, StoredData.NONE).endOfNext()
+                        : Zxid.epoch(zxid) + EPOCH_STEP;
+        return data.isMember() && since > 0 && data.currentEpoch() < end && !data.isUnusedRestore();
     }
 
     private static Decision withoutCopy(
@@ -242,7 +254,9 @@ public final class Rules {
         long restored = Zxid.epoch(zxid);
         boolean isExact = isExact(mark, saved, data);
         long lastOldEpoch = isExact ? Math.max(restored, saved.acceptedEpoch()) : restored;
-        if (data.currentEpoch() >= lastOldEpoch + EPOCH_STEP) {
+        EpochRange replaced = EpochRange.replacedBy(zxid, saved);
+        long tooOld = Math.max(lastOldEpoch + EPOCH_STEP, isExact ? replaced.endOfNext() : 0);
+        if (data.currentEpoch() >= tooOld) {
             return new Refusal.RestoreTooOld(zxid, data.currentEpoch());
         }
         boolean hasJoined = data.currentEpoch() > lastOldEpoch;
@@ -257,13 +271,17 @@ public final class Rules {
                                     epochAfter(Math.max(saved.currentEpoch(), restored)));
             return new Plan(content, Optional.empty(), undone(data, zxid), Optional.empty());
         }
-        RestoredEpochs epochs =
-                isExact
-                        ? RestoredEpochs.ofExact(
-                                Math.max(data.currentEpoch(), lastOldEpoch), hasJoined)
-                        : RestoredEpochs.ofNewEpoch(restored);
-        long accepted =
+        // An exact restore raises the accepted epoch itself, and that is no promise to a leader.
+        boolean hasPromised =
                 data.acceptedEpoch() > lastOldEpoch
+                        && !(isExact && data.acceptedEpoch() == replaced.accepted());
+        long promised = hasPromised ? data.acceptedEpoch() : lastOldEpoch;
+        EpochRange epochs =
+                isExact
+                        ? EpochRange.ofExact(hasJoined ? data.currentEpoch() : promised, hasJoined)
+                        : EpochRange.ofNewEpoch(restored);
+        long accepted =
+                hasPromised
                         ? Math.max(epochs.accepted(), data.acceptedEpoch())
                         : saved.acceptedEpoch();
         long oldEpoch = saved.currentEpoch();
@@ -277,15 +295,15 @@ public final class Rules {
     }
 
     /**
-     * The epochs in which other servers may still have the restored tree.
+     * The epochs in which other servers may still have the tree that a command replaces.
      *
      * @param end the first epoch after them
      * @param accepted the next leader begins above this epoch, so no server excludes that leader
      */
-    private record RestoredEpochs(long first, long end, long accepted) {
+    private record EpochRange(long first, long end, long accepted) {
         /** The zxid of the restore gives all servers the same epochs. */
-        static RestoredEpochs ofNewEpoch(long restored) {
-            return new RestoredEpochs(restored, restored + EPOCH_STEP + 1, restored + EPOCH_STEP);
+        static EpochRange ofNewEpoch(long restored) {
+            return new EpochRange(restored, restored + EPOCH_STEP + 1, restored + EPOCH_STEP);
         }
 
         /**
@@ -294,9 +312,33 @@ public final class Rules {
          * servers may have joined different epochs, and the gap below {@code accepted} allows for
          * that.
          */
-        static RestoredEpochs ofExact(long epoch, boolean hasJoined) {
+        static EpochRange ofExact(long epoch, boolean hasJoined) {
             long end = epoch + EPOCH_SPREAD;
-            return new RestoredEpochs(hasJoined ? epoch : end, end, epochAfter(end));
+            return new EpochRange(hasJoined ? epoch : end, end, epochAfter(end));
+        }
+
+        /**
+         * The epochs of the servers that an exact restore may leave out. They are near the epoch of
+         * the replaced data, or of the archive if that is newer. A much lower epoch is that of
+         * servers whose disks were empty before the restore.
+         */
+        static EpochRange replacedBy(long archive, StoredData data) {
+            long epoch = Math.max(Zxid.epoch(archive), replacedEnd(data).epoch());
+            long end = epoch + EPOCH_SPREAD;
+            return new EpochRange(epoch - EPOCH_SPREAD, end, epochAfter(end));
+        }
+
+        /**
+         * The first epoch after those of the next leaders. Another server may have accepted the
+         * next multiple of the step.
+         */
+        long endOfNext() {
+            return accepted + 2 * EPOCH_STEP;
+        }
+
+        Exclusion excludedAfter(HistoryEnd own) {
+            HistoryEnd before = new HistoryEnd(first - 1, Long.MAX_VALUE);
+            return new Exclusion(own, own.isAfter(before) ? own : before, end);
         }
 
         Exclusion excludedBy(StoredData saved) {

@@ -31,6 +31,7 @@ final class EveryRecoveryTest {
             "after a restore on all, every quorum serves the restored tree";
     private static final String UNCOUNTED =
             "a restored server overwrites only writes that a command has counted";
+    private static final String LASTS = "a forgotten server does not undo a restore";
     private static final String SERVES = "after going back on all, every quorum serves as before";
     private static final String RETURNS = "after going back on all, the old writes are there";
     private static final String STAYS_BACK =
@@ -80,7 +81,7 @@ final class EveryRecoveryTest {
         search(JUMPS, 2);
         assertThat(checked)
                 .containsExactlyInAnyOrder(
-                        EPOCHS_GROW, RESTORED, UNCOUNTED, SERVES, RETURNS, STAYS_BACK);
+                        EPOCHS_GROW, RESTORED, LASTS, UNCOUNTED, SERVES, RETURNS, STAYS_BACK);
     }
 
     @Test
@@ -186,6 +187,9 @@ final class EveryRecoveryTest {
                 () -> {
                     if (some.equals(ALL)) {
                         checkRestored(now, zxid);
+                    } else if (before.servers().stream()
+                            .allMatch(each -> each.data().mark().isEmpty())) {
+                        checkLasts(now, some, zxid);
                     }
                     goOn(now, restore, left - 1);
                 });
@@ -277,6 +281,23 @@ final class EveryRecoveryTest {
                     serves(now, quorum)
                             && now.leaderOf(quorum).orElseThrow().tree().restore() == zxid,
                     now);
+        }
+    }
+
+    /** A restored server cannot know a forgotten server whose epoch is far from its own. */
+    private void checkLasts(ModelEnsemble now, List<Integer> restored, long zxid) {
+        for (int index : restored) {
+            long replaced = now.get(index).savedCopy().orElseThrow().data().currentEpoch();
+            for (int other : ALL) {
+                if (Math.abs(now.get(other).data().currentEpoch() - replaced) < 500) {
+                    check(
+                            LASTS,
+                            now.leaderOf(List.of(index, other))
+                                    .filter(leader -> leader.data().lastZxid() > zxid)
+                                    .isEmpty(),
+                            now);
+                }
+            }
         }
     }
 

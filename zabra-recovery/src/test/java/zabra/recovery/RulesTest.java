@@ -21,6 +21,7 @@ final class RulesTest {
     private static final SourceFacts SOURCE = new SourceFacts(Zxid.of(3, 5), 77, 3);
     private static final long RESTORED = Rules.newZxid(2000, SOURCE.zxid(), SOURCE.digest());
     private static final Request RESTORE = new Request.NewEpoch(SOURCE, new EpochChoice.Derived());
+    private static final Request EXACT = new Request.Exact(SOURCE.zxid());
     private static final StoredData OLD = member(4, 4, Zxid.of(4, 9), Optional.empty());
 
     private static StoredData member(
@@ -75,7 +76,7 @@ final class RulesTest {
 
     @Test
     void aRepeatedRestoreHasTheSamePlan() {
-        for (Request request : new Request[] {RESTORE, new Request.Exact(SOURCE.zxid())}) {
+        for (Request request : new Request[] {RESTORE, EXACT}) {
             Plan first = (Plan) decide(OLD, request);
             assertThat(Rules.decide(new Facts(after(first), true, "saved-3"), request))
                     .isEqualTo(first);
@@ -84,8 +85,40 @@ final class RulesTest {
 
     @Test
     void anExactRestoreKeepsThePromises() {
-        assertThat(((Plan) decide(OLD, new Request.Exact(SOURCE.zxid()))).epochs())
-                .contains(new Epochs(4, 3));
+        StoredData promised = member(7000, 4, Zxid.of(4, 9), Optional.empty());
+        assertThat(((Plan) decide(promised, EXACT)).epochs()).contains(new Epochs(7000, 3));
+    }
+
+    @Test
+    void anExactRestoreExcludesAForgottenServerButNotTheNextLeader() {
+        for (StoredData before : new StoredData[] {OLD, StoredData.NONE}) {
+            Plan plan = (Plan) decide(before, EXACT);
+            Exclusion exclusion = plan.exclusion().orElseThrow();
+
+            assertThat(plan.epochs()).contains(new Epochs(2000, 3));
+            assertThat(exclusion.excludes(new HistoryEnd(3, SOURCE.zxid() + 1))).isTrue();
+            assertThat(exclusion.excludes(OLD.end())).isTrue();
+            assertThat(exclusion.excludes(new HistoryEnd(9, Zxid.of(9, 1)))).isTrue();
+            assertThat(exclusion.excludes(new HistoryEnd(3, SOURCE.zxid()))).isFalse();
+            assertThat(exclusion.excludes(new HistoryEnd(0, 0))).isFalse();
+            assertThat(exclusion.excludes(new HistoryEnd(2001, SOURCE.zxid()))).isFalse();
+        }
+    }
+
+    @Test
+    void anExactRestoreDoesNotExcludeTheLeaderOfServersThatWereEmpty() {
+        Exclusion exclusion = ((Plan) decide(served(3_000_000), EXACT)).exclusion().orElseThrow();
+
+        assertThat(exclusion.excludes(new HistoryEnd(2_999_999, 0))).isTrue();
+        assertThat(exclusion.excludes(new HistoryEnd(2001, SOURCE.zxid()))).isFalse();
+    }
+
+    @Test
+    void aServerThatHasCopiedAnExactRestoreCanGiveItUp() {
+        StoredData copied = member(2001, 2001, Zxid.of(2001, 1), Optional.empty());
+        Request back = new Request.Back(OptionalLong.of(SOURCE.zxid()), Optional.empty(), true);
+
+        assertThat(((Plan) decide(copied, back)).content()).isEqualTo(new Plan.Content.Empty());
     }
 
     @Test

@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param own the end of this server's history as the command left it. The exclusion ends when that
  *     history changes
- * @param earlier the exclusion that the same history had before the restore
+ * @param earlier a further range: the exclusion that the same history had before the restore, or
+ *     the servers that an exact restore may have left out
  */
 public record Exclusion(
         HistoryEnd own, HistoryEnd after, long beforeEpoch, Optional<Exclusion> earlier) {

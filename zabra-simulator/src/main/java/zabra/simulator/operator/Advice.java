@@ -188,6 +188,10 @@ final class Advice {
         if (!(command instanceof Command.Back) && !command.equals(wanted) && goBackAlone(server)) {
             return true;
         }
+        // "If this server had already joined the restored servers."
+        if (command instanceof Command.Exact && hadJoinedRestored(server, command)) {
+            return giveUp(server);
+        }
         if (runLate(excluded, command)) {
             return true;
         }
@@ -196,8 +200,23 @@ final class Advice {
                 command instanceof Command.Back back
                         && interleaved.contains(back.zxid())
                         && (back.ofExact() || excluded.hasServedSinceCommand());
-        boolean waitedBefore = server.data().exclusion().flatMap(Exclusion::earlier).isPresent();
+        boolean waitedBefore =
+                command instanceof Command.Back
+                        && server.data().exclusion().flatMap(Exclusion::earlier).isPresent();
         return (servedBetween || waitedBefore || begunAnew) && giveUp(server);
+    }
+
+    /** Whether the command has replaced a tree that others began to serve after that command. */
+    private boolean hadJoinedRestored(Terminal server, Command command) throws IOException {
+        long replaced = server.data().exclusion().orElseThrow().after().epoch();
+        for (Terminal other : terminals.all()) {
+            if (other.lastCommand().equals(Optional.of(command))
+                    && other.hasServedSinceCommand()
+                    && other.data().exclusion().orElseThrow().after().epoch() < replaced) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** "Leader 1 lacks data that this server has." */

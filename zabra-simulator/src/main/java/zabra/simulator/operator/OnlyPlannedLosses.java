@@ -45,8 +45,8 @@ final class OnlyPlannedLosses {
     }
 
     /**
-     * The mode exact leaves it to the election whether the newer data of a server that was left out
-     * survives. So any part of these writes may be there later.
+     * After the mode exact, the newer data of a server that was left out survives if its epoch is
+     * far from that of the restored server. So any part of these writes may be there later.
      */
     void mayLose(Set<String> before, Set<String> after) {
         acknowledged.removeAll(without(before, after));

@@ -223,6 +223,10 @@ public final class Operator {
         }
         if (!oneAtATime && command instanceof Command.NewEpoch restore && wins(changed)) {
             leaders.expect(Writers.in(restore.archive().treeAt(restore.moment())));
+        } else if (!oneAtATime
+                && command instanceof Command.Exact(Archive archive)
+                && wins(changed)) {
+            leaders.expect(Writers.in(archive.treeAt(archive.lastZxid())));
         }
         startInAnyOrder();
         for (Terminal terminal : terminals.shuffled()) {

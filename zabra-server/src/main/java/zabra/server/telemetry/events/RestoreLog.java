@@ -57,7 +57,9 @@ public final class RestoreLog {
 
     /** A leader has kept its own data, so it was not left out. */
     void serving(long now, boolean leads) {
-        if (!leads && epoch > 0 && now - epoch >= SKIPPED_EPOCHS && !wentBack) {
+        boolean skipsOnPurpose =
+                wentBack || (unused != null && unused.mode() == RestoreMark.Mode.EXACT);
+        if (!leads && epoch > 0 && now - epoch >= SKIPPED_EPOCHS && !skipsOnPurpose) {
             LOG.warn(
                     "This server was probably left out of a restore: it was in epoch {}, and the"
                         + " ensemble is in epoch {}. It now has the leader's data. If that restore"
