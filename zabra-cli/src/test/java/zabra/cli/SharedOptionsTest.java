@@ -274,14 +274,14 @@ final class SharedOptionsTest {
     @Test
     void theModeOfARestoreDecidesAboutTheEpoch() throws IOException {
         String restore = "restore ~/new --log ~/new --create --replace --from ~/backup.zip";
-        assertThat(json(0, restore + " --mode exact"))
-                .asInstanceOf(MAP)
-                .containsKey("snapshotZxid");
         for (String mode : List.of(" --mode new-epoch", " --at end", "")) {
             assertThat(json(0, restore + mode + " --dry-run"))
                     .asInstanceOf(MAP)
                     .containsEntry("applied", false);
         }
+        assertThat(json(0, restore + " --mode exact"))
+                .asInstanceOf(MAP)
+                .containsKey("snapshotZxid");
     }
 
     @Test

@@ -350,7 +350,7 @@ final class PeerTest {
     void takesASnapshotAfterSnapCountTransactions() {
         PeerHarness.Client client = harness.connect();
         for (int i = 0; i < 100_001; i++) {
-            client.setData(i + 1, "/none", "x");
+            client.setData(i + 1, "/", "x");
             if (i % 500 == 499) {
                 harness.sync();
                 client.frames();

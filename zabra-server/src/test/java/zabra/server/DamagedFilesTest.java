@@ -174,6 +174,23 @@ final class DamagedFilesTest extends RealMembers {
     }
 
     @Test
+    void aLogThatComesBackWhileTheServerWaitsIsLoaded() throws Exception {
+        begin(3);
+        stop();
+        String log = files(3, "log.").keySet().iterator().next();
+        Path away = Files.copy(data(3).resolve(log), directory.resolve("away"));
+        for (int sid = 1; sid <= 3; sid++) {
+            loseLog(sid);
+        }
+        start(3);
+        Files.move(away, data(3).resolve(log));
+
+        start(1);
+        start(2);
+        assertHasData(1);
+    }
+
+    @Test
     void theStatusReportsALostLogUntilTheOperatorHasLooked() throws Exception {
         begin(1);
         stop();

@@ -66,11 +66,14 @@ final class IdleTasksTest {
         List<Integer> ports = OwnPorts.next(5);
         Path data = Files.createDirectories(directory.resolve("data"));
         Files.writeString(data.resolve("myid"), "1\n");
+        // The member has data, because an empty member also asks for single servers.
+        Files.createFile(data.resolve("initialize"));
         Path file = directory.resolve("zoo.cfg");
         Files.writeString(
                 file,
                 """
                 dataDir=%s
+                db.autocreate=false
                 initLimit=10
                 syncLimit=5
                 admin.enableServer=false

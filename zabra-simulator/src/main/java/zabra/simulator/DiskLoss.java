@@ -18,6 +18,10 @@ import zabra.simulator.world.Dice;
  */
 final class DiskLoss {
     private static final long ALONE_MILLIS_MAX = 15_000;
+
+    /** Empty voters wait three seconds for the others before they begin. */
+    private static final long FIRST_START_MILLIS = 3_500;
+
     private static final long HEALED_MILLIS = 5_000;
 
     private static final String DISKS_RETURN = "servers serve soon after their disks return";
@@ -118,7 +122,7 @@ final class DiskLoss {
         for (int i = 0; i < starts; i++) {
             emptied.forEach(Machine::kill);
             emptied.forEach(Machine::start);
-            pass.accept(alone / starts);
+            pass.accept(alone / starts + (i == 0 ? FIRST_START_MILLIS : 0));
         }
         survivors.forEach(Machine::start);
     }

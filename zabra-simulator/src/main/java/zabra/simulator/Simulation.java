@@ -120,7 +120,7 @@ public final class Simulation {
             MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
-        addZooKeeperInSomeSeeds(dice.named("zookeeper"), older);
+        addZooKeeperInSomeSeeds(dice, older);
         slowReadsInSomeSeeds(dice.named("files"));
         pauses =
                 Pauses.areChosen(options, machineOptions) && !changes
@@ -188,7 +188,10 @@ public final class Simulation {
     }
 
     private void addZooKeeperInSomeSeeds(Dice dice, int older) {
-        if (older <= machines.size() && dice.oneIn(2)) {
+        if (dice.named("id").oneIn(3)) {
+            machines.forEach(Machine::writeNoId);
+        }
+        if (older <= machines.size() && dice.named("zookeeper").oneIn(2)) {
             machines.get(older - 1).joinLikeOldZooKeeper();
         }
     }

@@ -41,7 +41,12 @@ final class LostDataScenariosTest {
         THREE_EMPTY_VOTERS_COPY_TWO(5, Run::copyTwoSurvivors),
         TWO_EMPTY_VOTERS_WAIT_FOR_A_VOTER_THAT_THEY_HAVE_HEARD(3, Run::waitForTheSurvivor),
         TWO_EMPTY_VOTERS_WAIT_FOR_A_SINGLE_SERVER(3, Run::waitForASingleServer),
-        NOBODY_GIVES_UP_A_DAMAGED_VOTER(3, Run::waitBesideADamagedVoter),
+        NOBODY_GIVES_UP_A_DAMAGED_VOTER(3, it -> it.waitBesideADamagedVoter(Machine::replaceDisk)),
+        NOR_DOES_A_VOTER_WITHOUT_ITS_LOG(
+                3, it -> it.waitBesideADamagedVoter(LostDataScenariosTest::loseLog)),
+        THE_SURVIVOR_HAS_VOTED_FOR_A_LOST_DISK(5, Run::forgetALostCandidate),
+        AN_INTACT_LOG_BEATS_THE_EPOCHS_OF_LOST_LOGS(3, Run::preferTheIntactLog),
+        THE_NEWEST_SNAPSHOT_WINS_ON_A_SLOW_DISK(3, Run::awaitTheNewestSnapshot),
         ALL_VOTERS_LOSE_THEIR_LOGS(3, Run::goOnFromSnapshots),
         TWO_OF_THREE_BEGIN(3, Run::beginWithoutTheThird),
         WITH_AGREED_TWO_OF_THREE_WAIT(3, Run::waitWithAgreed),
@@ -199,13 +204,52 @@ final class LostDataScenariosTest {
             ensemble.serving();
         }
 
-        void waitBesideADamagedVoter() {
+        void waitBesideADamagedVoter(Consumer<Machine> loss) {
             write("/a");
             ensemble.judgingNothing().killAll();
             damage(all.get(2));
-            all.get(1).replaceDisk();
+            loss.accept(all.get(1));
             all.forEach(ensemble::start);
             assertNobodyServes();
+        }
+
+        void forgetALostCandidate() {
+            write("/a");
+            ensemble.judgingNothing().killAll();
+            ensemble.start(all.getFirst(), all.getLast());
+            ensemble.run(5_000);
+            all.subList(1, all.size()).forEach(Machine::replaceDisk);
+            all.forEach(ensemble::start);
+            assertAllHave("/a");
+        }
+
+        void preferTheIntactLog() {
+            write("/a");
+            for (int start = 0; start < 2; start++) {
+                ensemble.killAll();
+                ensemble.start(all.get(1), all.get(2));
+                ensemble.serving();
+            }
+            ensemble.judgingNothing().killAll();
+            all.subList(1, 3).forEach(LostDataScenariosTest::loseLog);
+            all.forEach(ensemble::start);
+            assertAllHave("/a");
+        }
+
+        /** Only the first voter has a snapshot with the znode, which it has copied. */
+        void awaitTheNewestSnapshot() {
+            write("/a");
+            Machine best = all.getFirst();
+            best.replaceDisk();
+            ensemble.start(best);
+            write("/b");
+            ensemble.judgingNothing().killAll();
+            all.forEach(LostDataScenariosTest::loseLog);
+            ensemble.start(best, all.get(1));
+            ensemble.run(5_000);
+            best.hangDataDisk(1_500_000);
+            ensemble.start(all.get(2));
+            assertAllHave("/a");
         }
 
         void goOnFromSnapshots() {

@@ -40,6 +40,8 @@ final class LostQuorumScenariosTest {
     private void start(MemberOptions sessions) {
         ensemble = new ScriptedEnsemble(seed, sessions).serving();
         ensemble.machines().forEach(Machine::calm);
+        // A follower without any transaction in its log would come back by a snapshot.
+        ensemble.run(100);
         leader = ensemble.leader();
         first = ensemble.follower(0);
         second = ensemble.follower(1);

@@ -55,7 +55,8 @@ class PlantedMemberBugsTest {
                                 "server.1=a:1:2:participant;a:3\nversion=0",
                                 null,
                                 vote.marks(),
-                                vote.ensembleId());
+                                vote.ensembleId(),
+                                vote.snapshotZxid());
                     }
                 };
         found(silent)

@@ -163,6 +163,11 @@ public final class NewestLog {
         return recorded(snapshots).isPresent();
     }
 
+    /** The name of the recorded log file. */
+    static Optional<String> name(Disk snapshots) throws IOException {
+        return recorded(snapshots).map(LogStart::name);
+    }
+
     private static Optional<LogStart> recorded(Disk snapshots) throws IOException {
         return text(snapshots).flatMap(Recorded::parse).flatMap(Recorded::log);
     }

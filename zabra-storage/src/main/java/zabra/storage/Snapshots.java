@@ -274,9 +274,14 @@ public final class Snapshots {
         copying = false;
     }
 
-    /** Empty unless the server still has the files with which it has started without its log. */
-    public Optional<StorageException> lostLog() throws IOException {
-        return repair == null ? Optional.empty() : NewestLog.findLoss(snapshots, logs);
+    /** Whether the server expects a repair, and no state has replaced its files yet. */
+    public boolean awaitsRepair() {
+        return repair != null;
+    }
+
+    /** See {@link NewestLog#findLoss}. */
+    public Optional<StorageException> findLostLog() throws IOException {
+        return NewestLog.findLoss(snapshots, logs);
     }
 
     /** Until {@link #admit}, an installed state is an {@link UnfinishedCopy}. */
@@ -544,7 +549,11 @@ public final class Snapshots {
         int count = delete(snapshots, old);
         // A snapshot goes before the logs that it needs, or it could be recovered from without
         // them.
-        return count + delete(logs, logsBefore(logs, held.stream().reduce(oldestKept, Math::min)));
+        List<String> oldLogs = logsBefore(logs, held.stream().reduce(oldestKept, Math::min));
+        // A start would take the recorded log for lost if a crash left only an older log in place.
+        int recorded = Math.max(0, NewestLog.name(snapshots).map(oldLogs::indexOf).orElse(0));
+        count += delete(logs, oldLogs.subList(0, recorded));
+        return count + delete(logs, oldLogs.subList(recorded, oldLogs.size()));
     }
 
     /** The zxid of the {@code retain}-th good snapshot; -1 where there are fewer. */

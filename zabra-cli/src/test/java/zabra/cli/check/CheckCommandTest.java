@@ -424,12 +424,11 @@ class CheckCommandTest {
         Files.writeString(directory.resolve("version-2/acceptedEpoch"), "1");
         Files.writeString(directory.resolve("version-2/currentEpoch"), "1");
 
-        assertThat(check("--offline", member(ownLine(), "server.2=b:1:2"))).isOne();
+        assertThat(check("--offline", member(ownLine(), "standaloneEnabled=false"))).isOne();
         assertThat(out.toString())
                 .contains("Nothing was changed")
                 .doesNotContain("Zabra starts, but");
-        assertThat(check("--offline", member(ownLine(), "server.2=b:1:2", "server.3=c:1:2")))
-                .isOne();
+        assertThat(check("--offline", member(ownLine(), "server.2=b:1:2"))).isOne();
         assertThat(out.toString()).contains("Zabra starts, but it does not vote");
     }
 }

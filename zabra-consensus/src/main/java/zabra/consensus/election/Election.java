@@ -305,7 +305,10 @@ public final class Election {
         if (effects.needsAnswer(from)) {
             tell(from);
         }
-        if (looks && ballot.vote().round() < vote.round()) {
+        if (looks && ballot.vote().zxid() == NO_DATABASE && hasLostCandidate(from)) {
+            // A voter without data takes nobody's round, so its own round means nothing.
+            tryAgain(nowMillis);
+        } else if (looks && ballot.vote().round() < vote.round()) {
             settled.remove(from);
             // A voter answers a non-voter without taking its round. The two would never stop.
             if (isCandidate(sid)) {
@@ -354,6 +357,16 @@ public final class Election {
         round.put(from, ballot);
         reckon(nowMillis);
         decideIfDue(nowMillis);
+    }
+
+    /** A voter without data helps no candidate that has gone, or that has lost its data. */
+    private boolean hasLostCandidate(long withoutData) {
+        return phase == Phase.ELECTING
+                && !mute
+                && !supporting
+                && roster.votes()
+                && vote.leader() != sid
+                && (vote.leader() == withoutData || unreachable.contains(vote.leader()));
     }
 
     private boolean isWorse(Vote mine, Vote theirs) {

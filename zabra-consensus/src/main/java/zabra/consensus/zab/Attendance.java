@@ -27,7 +27,9 @@ final class Attendance {
         SETTLED,
         /** The voter has no data, and does not vote. */
         EMPTY,
-        /** The voter has files that it cannot use, or waits after a restore. */
+        /** The voter has only its snapshots, and does not vote. */
+        WITHOUT_LOG,
+        /** The voter has damaged files, or waits after a restore. */
         ABSTAINING,
         /** The voter votes, and knows no server that has had a transaction or a leader. */
         NEW,
@@ -97,8 +99,14 @@ final class Attendance {
         if (vote.state() != PeerState.LOOKING) {
             return Presence.SETTLED;
         }
+        if (vote.snapshotZxid() >= 0) {
+            return Presence.WITHOUT_LOG;
+        }
+        if (vote.empty()) {
+            return Presence.EMPTY;
+        }
         if (vote.zxid() == Election.NO_DATABASE) {
-            return vote.empty() || vote.peerEpoch() <= 0 ? Presence.EMPTY : Presence.ABSTAINING;
+            return vote.peerEpoch() <= 0 ? Presence.EMPTY : Presence.ABSTAINING;
         }
         // A server that takes itself for an observer names the lowest zxid, whatever data it has.
         if (vote.zxid() == Long.MIN_VALUE) {

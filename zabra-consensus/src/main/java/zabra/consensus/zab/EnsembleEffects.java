@@ -90,6 +90,9 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /** For operators: this server has no data, and these absent voters may have the last writes. */
     default void waitsFor(SortedSet<Long> voters) {}
 
+    /** For operators: no quorum has data, so this server copies the best data that is left. */
+    default void copiesBestData(long from) {}
+
     /** For operators: whether the last vote of that member has the id of another ensemble. */
     default void foreignData(long sid, boolean foreign) {}
 

@@ -47,6 +47,7 @@ final class History implements Server.Log {
     private long currentEpoch;
     private Optional<Abstention> abstention;
     private final Autocreate autocreate;
+    private final long snapshotZxid;
     private final Optional<Exclusion> exclusion;
 
     /** The installed state may contain parts of later transactions. */
@@ -69,6 +70,7 @@ final class History implements Server.Log {
         currentEpoch = recovered.currentEpoch();
         abstention = recovered.abstention();
         autocreate = recovered.autocreate();
+        snapshotZxid = recovered.snapshotZxid();
         exclusion = recovered.exclusion();
         window =
                 new Window(
@@ -154,6 +156,11 @@ final class History implements Server.Log {
     void applyUpTo(long zxid) {
         deliverEarly(zxid);
         effects.applyDelivered();
+    }
+
+    /** The end of the data of a server that has lost its log. It may have begun to copy a state. */
+    long remains() {
+        return lastLogged < 0 ? snapshotZxid : lastLogged;
     }
 
     Autocreate autocreate() {

@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -22,8 +23,12 @@ final class Readmission {
          */
         record Wait(SortedSet<Long> voters) implements Step {}
 
-        /** The voter helps to elect a server with that history or a better one, and copies it. */
-        record Support(Election.Vote least) implements Step {}
+        /**
+         * The voter helps to elect a server with that history or a better one, and copies it.
+         *
+         * @param hasAllWrites whether that history has each acknowledged write for certain
+         */
+        record Support(Election.Vote least, boolean hasAllWrites) implements Step {}
 
         /** The voter votes with what its files have, which may be nothing. */
         record Vote(String why) implements Step {}
@@ -43,8 +48,8 @@ final class Readmission {
     /** Since when the present voters are a quorum. */
     private long quorumSince = Learners.NEVER;
 
-    /** When a first start goes on without the other voters. */
-    private long firstStartAt = Learners.NEVER;
+    /** When the present wait ends. */
+    private long dueAt = Learners.NEVER;
 
     private boolean hasAskedSingleServers;
 
@@ -61,17 +66,19 @@ final class Readmission {
 
     /** The time at which {@link #next} may give another answer without any new vote. */
     long nextMillis() {
-        return firstStartAt > member.now() ? firstStartAt : Learners.NEVER;
+        return dueAt > member.now() ? dueAt : Learners.NEVER;
     }
 
     Step next(Abstention own) {
         Quorums quorums = member.roster().quorums();
         SortedSet<Long> withData = others(Presence.WITH_DATA);
+        SortedSet<Long> settled = others(Presence.SETTLED);
         SortedSet<Long> missing = others(Presence.ABSENT, Presence.SILENT);
-        firstStartAt = Learners.NEVER;
-        if (!others(Presence.SETTLED).isEmpty() || quorums.containsQuorum(withData)) {
+        dueAt = Learners.NEVER;
+        if (!settled.isEmpty() || quorums.containsQuorum(withData)) {
             quorumSince = Learners.NEVER;
-            return FOR_LEADER;
+            // If too few voters have a leader, they may need a restart with the new members.
+            return quorums.containsQuorum(settled) ? FOR_LEADER : new Step.Wait(settled);
         }
         if (!quorums.containsQuorum(allBut(missing))) {
             quorumSince = Learners.NEVER;
@@ -80,28 +87,54 @@ final class Readmission {
         quorumSince = Math.min(quorumSince, member.now());
         if (!quorums.containsQuorum(allBut(withData))) {
             // Each quorum that has acknowledged a write includes a voter with data.
-            return support(withData, Presence.EMPTY, Presence.ABSTAINING);
-        }
-        Autocreate autocreate = member.history().autocreate();
-        if (own == Abstention.WITHOUT_LOG && missing.isEmpty() && autocreate != Autocreate.AGREED) {
-            return new Step.Vote("all voters run, and no quorum has a log");
+            return support(own, withData, true);
         }
         // A damaged voter may have the last copy of a write. Only a person can give that up.
-        if (own != Abstention.EMPTY || !others(Presence.ABSTAINING).isEmpty()) {
+        if (own == Abstention.DAMAGED
+                || !others(Presence.ABSTAINING).isEmpty()
+                || !goesOn(own, missing)) {
             return new Step.Wait(missing);
         }
-        boolean goesOn =
-                switch (autocreate) {
-                    case TRUE -> missing.isEmpty() || isFirstStartDue(missing);
-                    case AGREED -> missing.isEmpty() && withData.isEmpty() && hasNobodyHadLeader();
-                    case FALSE -> false;
-                };
-        if (!goesOn) {
-            return new Step.Wait(missing);
+        return withBestData(own, withData);
+    }
+
+    /** Whether the voters go on with what they have, although a quorum of them lacks data. */
+    private boolean goesOn(Abstention own, Set<Long> missing) {
+        boolean isEmpty = own == Abstention.EMPTY;
+        return switch (member.history().autocreate()) {
+            case TRUE -> missing.isEmpty() || (isEmpty && isFirstStartDue(missing));
+            case AGREED ->
+                    missing.isEmpty()
+                            && isEmpty
+                            && others(Presence.WITH_DATA).isEmpty()
+                            && hasNobodyHadLeader();
+            case FALSE -> missing.isEmpty() && !isEmpty;
+        };
+    }
+
+    /**
+     * Only the voter with the newest snapshot goes on without its log, and only if no log reaches
+     * as far. An election cannot choose, because it prefers the epochs of the lost logs.
+     */
+    private Step withBestData(Abstention own, SortedSet<Long> withData) {
+        long owner = own == Abstention.WITHOUT_LOG ? member.sid() : -1;
+        long newest = owner < 0 ? -1 : member.history().remains();
+        for (long voter : others(Presence.WITHOUT_LOG)) {
+            long snapshot = attendance.vote(voter).orElseThrow().snapshotZxid();
+            if (snapshot > newest || (snapshot == newest && voter > owner)) {
+                owner = voter;
+                newest = snapshot;
+            }
         }
-        return withData.isEmpty()
-                ? new Step.Vote("no voter is known to have data: a new ensemble begins")
-                : support(withData, Presence.EMPTY);
+        if (best(withData).isPresent() && (owner < 0 || best(withData).get().zxid() >= newest)) {
+            return support(own, withData, false);
+        }
+        if (owner < 0) {
+            return new Step.Vote("no voter is known to have data: a new ensemble begins");
+        }
+        return owner == member.sid()
+                ? new Step.Vote("all voters run, and no quorum has a log")
+                : FOR_LEADER;
     }
 
     /**
@@ -115,8 +148,12 @@ final class Readmission {
             return false;
         }
         boolean silent = !others(Presence.SILENT).isEmpty() || !hasAskedSingleServers;
-        firstStartAt = quorumSince + (silent ? SILENT_MILLIS : ABSENT_MILLIS);
-        return member.now() >= firstStartAt;
+        return hasWaited(silent ? SILENT_MILLIS : ABSENT_MILLIS);
+    }
+
+    private boolean hasWaited(long millis) {
+        dueAt = quorumSince + millis;
+        return member.now() >= dueAt;
     }
 
     private boolean hasNobodyHadLeader() {
@@ -126,19 +163,36 @@ final class Readmission {
     }
 
     /**
-     * Only as many voters help as a quorum needs, the lowest numbers first. The new leader then
-     * needs the promises of the voters with data, and compares their real histories with its own. A
-     * vote can name a shorter history; see {@link Candidacy}.
+     * Only as many voters help as a quorum needs. The new leader then needs the promises of the
+     * voters with data, and compares their real histories with its own. A vote can name a shorter
+     * history; see {@link Candidacy}.
      */
-    private Step support(Set<Long> withData, Presence... helpers) {
-        Set<Long> before = new TreeSet<>(others(helpers).headSet(member.sid()));
-        before.addAll(withData);
-        if (member.roster().quorums().containsQuorum(before)) {
+    private Step support(Abstention own, Set<Long> withData, boolean hasAllWrites) {
+        // The voters without a log help first, because the new epoch must be above their epochs.
+        SortedSet<Long> withoutLog = others(Presence.WITHOUT_LOG);
+        Set<Long> before = new TreeSet<>(withData);
+        if (own == Abstention.WITHOUT_LOG) {
+            before.addAll(withoutLog.headSet(member.sid()));
+        } else {
+            before.addAll(withoutLog);
+            before.addAll(others(Presence.EMPTY, Presence.ABSTAINING).headSet(member.sid()));
+        }
+        // An earlier helper may have settings or a release with which it never helps.
+        if (member.roster().quorums().containsQuorum(before) && !hasWaited(SILENT_MILLIS)) {
             return FOR_LEADER;
         }
+        // The best server may have gone, or may have lost its data since that vote.
+        return best(withData)
+                .filter(vote -> withData.contains(vote.leader()))
+                .<Step>map(vote -> new Step.Support(vote, hasAllWrites))
+                .orElse(FOR_LEADER);
+    }
+
+    /** The best vote of these voters, in their highest round. */
+    private Optional<Election.Vote> best(Set<Long> voters) {
         Election.Vote best = null;
         long round = 0;
-        for (long voter : withData) {
+        for (long voter : voters) {
             Notification vote = attendance.vote(voter).orElseThrow();
             var theirs = new Election.Vote(vote.leader(), vote.zxid(), vote.peerEpoch(), 0);
             if (best == null || member.voting().election().isBetter(theirs, best)) {
@@ -146,10 +200,7 @@ final class Readmission {
             }
             round = Math.max(round, vote.electionEpoch());
         }
-        // The best server may have gone, or may have lost its data since that vote.
-        return best != null && withData.contains(best.leader())
-                ? new Step.Support(best.inRound(round))
-                : FOR_LEADER;
+        return best == null ? Optional.empty() : Optional.of(best.inRound(round));
     }
 
     private SortedSet<Long> allBut(Set<Long> some) {

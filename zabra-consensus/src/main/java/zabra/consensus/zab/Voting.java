@@ -287,7 +287,10 @@ final class Voting {
         }
         switch (readmission.next(member.history().abstention().orElseThrow())) {
             case Readmission.Step.Wait(SortedSet<Long> voters) -> member.effects().waitsFor(voters);
-            case Readmission.Step.Support(Election.Vote least) -> {
+            case Readmission.Step.Support(Election.Vote least, boolean hasAllWrites) -> {
+                if (!hasAllWrites) {
+                    member.effects().copiesBestData(least.leader());
+                }
                 member.effects().waitsFor(new TreeSet<>());
                 supportsUntil = member.now() + SUPPORT_MILLIS;
                 election.support(least, member.now());
@@ -303,19 +306,25 @@ final class Voting {
     private final class Ballot implements Election.Effects {
         @Override
         public void send(long to, Notification notification) {
-            Notification own =
-                    isEmpty(notification)
-                            ? notification.withEmpty()
-                            : notification.withEnsembleId(member.replica().ensembleId());
+            Notification own = withData(notification);
             boolean fast = member.failover().isEnabled();
             member.effects().vote(to, fast ? own.withFastFailover() : own);
         }
 
-        /** After an interrupted copy, an empty server has an epoch, like a damaged one. */
-        private boolean isEmpty(Notification own) {
-            return own.zxid() == Election.NO_DATABASE
-                    && own.peerEpoch() > 0
-                    && member.history().abstention().equals(Optional.of(Abstention.EMPTY));
+        /**
+         * Adds what this server has. The epoch of its vote cannot tell other voters that, because
+         * an interrupted copy leaves an epoch, and a supporter names the epoch of its candidate.
+         */
+        private Notification withData(Notification vote) {
+            Abstention why = member.history().abstention().orElse(null);
+            if (why == null) {
+                return vote.withEnsembleId(member.replica().ensembleId());
+            }
+            if (why == Abstention.WITHOUT_LOG) {
+                return vote.withSnapshot(member.history().remains());
+            }
+            boolean isEmpty = why == Abstention.EMPTY || election.isSupporting();
+            return isEmpty && vote.peerEpoch() > 0 ? vote.withEmpty() : vote;
         }
 
         @Override

@@ -15,6 +15,7 @@ import zabra.protocol.quorum.Exclusion;
  * @param proposed a change of the membership that is in the log, and was not known to be committed
  * @param exclusion what the last restore has left; it may have ended
  * @param abstention why the server must copy the state of a leader before it votes
+ * @param snapshotZxid the newest snapshot, which is all that a server without its log has
  */
 public record ZabState(
         long lastLogged,
@@ -24,7 +25,8 @@ public record ZabState(
         Autocreate autocreate,
         Optional<Membership> proposed,
         Optional<Exclusion> exclusion,
-        Optional<Abstention> abstention) {
+        Optional<Abstention> abstention,
+        long snapshotZxid) {
 
     /** The state of a server that was never restored, and whose files are whole or empty. */
     public ZabState(long lastLogged, long applied, long acceptedEpoch, long currentEpoch) {
@@ -36,6 +38,7 @@ public record ZabState(
                 Autocreate.TRUE,
                 Optional.empty(),
                 Optional.empty(),
-                lastLogged < 0 ? Optional.of(Abstention.EMPTY) : Optional.empty());
+                lastLogged < 0 ? Optional.of(Abstention.EMPTY) : Optional.empty(),
+                0);
     }
 }

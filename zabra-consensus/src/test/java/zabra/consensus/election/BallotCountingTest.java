@@ -72,6 +72,15 @@ final class BallotCountingTest implements Election.Effects {
     }
 
     @Test
+    void aServerForgetsACandidateThatHasLostItsDataInAnEarlierRound() {
+        look(1, Ensembles.of(4, 0), LAST);
+        vote(4, LOOKING, 2, LAST + 1, 4);
+        assertThat(election.vote().leader()).isEqualTo(2);
+        vote(2, LOOKING, 2, Election.NO_DATABASE, 1);
+        assertThat(election.vote()).isEqualTo(new Election.Vote(1, LAST, 1, 5));
+    }
+
+    @Test
     void aLeaderOfThisRoundIsFollowedWithoutWaitingForTheOthers() {
         look(1, Ensembles.of(5, 0), LAST);
         vote(2, LOOKING, 3, LAST, 1);

@@ -140,7 +140,8 @@ final class Ensemble {
                                                 .proposed()
                                                 .filter(next -> next.version() <= last),
                                         Optional.empty(),
-                                        Optional.empty()),
+                                        Optional.empty(),
+                                        0),
                         server,
                         new FixedAnswers());
         servers.put(sid, server);

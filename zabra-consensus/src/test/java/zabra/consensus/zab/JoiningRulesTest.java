@@ -296,7 +296,8 @@ final class JoiningRulesTest {
                                 Autocreate.TRUE,
                                 proposed,
                                 Optional.empty(),
-                                Optional.empty()),
+                                Optional.empty(),
+                                0),
                         changing(PRESENT));
         follower.promise(offer(2)).says(new Trunc(z(1, to)));
         follower.zab.onTruncated(true);

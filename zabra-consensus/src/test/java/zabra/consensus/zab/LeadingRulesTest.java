@@ -83,7 +83,8 @@ final class LeadingRulesTest {
                                 Autocreate.TRUE,
                                 Optional.empty(),
                                 Optional.of(exclusion),
-                                Optional.empty()));
+                                Optional.empty(),
+                                0));
         leader.zab.start();
         // The vote for this server hides the voter's own history.
         leader.zab.onVote(1, Notification.of(PeerState.LOOKING, 3, z(2, 2), 2, 2, ""));

@@ -193,6 +193,7 @@ final class VoteFilterTest {
                 Autocreate.TRUE,
                 Optional.empty(),
                 exclusion,
-                why);
+                why,
+                0);
     }
 }

@@ -103,14 +103,14 @@ public final class DurableSteps {
     }
 
     private StepResult admit() throws IOException {
-        Optional<StorageException> loss = snapshots.lostLog();
         StepResult result = StepResult.DONE;
-        if (loss.isPresent()) {
+        if (snapshots.awaitsRepair()) {
             DataTree tree = emptyTree.get();
             RecoveredState state = new RecoveredState(tree, digests);
             log.rest();
             log.continueAfter(recovery.reload(state).lastZxid());
-            if (state.finish() > 0) {
+            Optional<StorageException> loss = snapshots.findLostLog();
+            if (state.finish() > 0 && loss.isPresent()) {
                 // The snapshot and this log are of two histories. That tree has never existed.
                 throw loss.get();
             }

@@ -1,7 +1,9 @@
 package zabra.peer.durable;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Autocreate;
@@ -13,6 +15,7 @@ import zabra.storage.EpochFiles;
 import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
 import zabra.storage.StorageException;
+import zabra.storage.StoredHistory;
 import zabra.storage.UnfinishedCopy;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
@@ -42,8 +45,8 @@ public final class Repair {
 
     /**
      * Returns {@link #NO_DATA} if the member has never had data, so that it may have replaced a
-     * lost disk. That includes the files of a single server without znodes, because a package may
-     * start a new machine alone. This method deletes such files.
+     * lost disk. That includes the files of a single server that has had only sessions, because a
+     * package may start a new machine alone. This method deletes such files.
      */
     public static Recovery.Recovered unlessNew(
             Recovery.Recovered found,
@@ -68,9 +71,20 @@ public final class Repair {
     }
 
     private static boolean hasWrites(DataTree tree) {
-        ZnodeView root = new ZnodeView();
+        ZnodeView znode = new ZnodeView();
         return tree.znodeCount() > FIXED_ZNODES
-                || (tree.find(Paths.ROOT, root) && (root.version() > 0 || root.aversion() > 0));
+                || Stream.of(Paths.ROOT, "/zookeeper", "/zookeeper/quota")
+                        .anyMatch(path ->
+                                tree.find(path, znode)
+                                        && (znode.mzxid() > 0
+                                                || znode.pzxid() > 0
+                                                || znode.aversion() > 0));
+    }
+
+    /** 0 if there is no snapshot. */
+    public static long newestSnapshot(Disk snapshots, Disk logs) throws IOException {
+        List<StoredHistory.DataFile> all = new StoredHistory(snapshots, logs).snapshots();
+        return all.isEmpty() ? 0 : all.getFirst().zxid();
     }
 
     /**

@@ -126,6 +126,9 @@ public interface PeerEvents {
     /** See {@link zabra.consensus.zab.EnsembleEffects#foreignData}. */
     default void foreignData(long sid, boolean foreign) {}
 
+    /** See {@link zabra.consensus.zab.EnsembleEffects#copiesBestData}. */
+    default void copiesBestData(long from) {}
+
     /** See {@link zabra.consensus.zab.EnsembleEffects#waitsFor}. */
     default void waitsFor(SortedSet<Long> voters) {}
 

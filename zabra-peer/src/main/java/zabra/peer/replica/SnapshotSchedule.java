@@ -28,7 +28,7 @@ public final class SnapshotSchedule {
     private static final long SHORT_MILLIS = 100;
     private static final long REST_MAX_MILLIS = 60_000;
 
-    /** Beside a small snapshot, refused writes may take half to all of this size. */
+    /** Refused writes cause no snapshot before their log has at least half of this size. */
     private static final long REFUSED_BYTES_MIN = 16L << 20;
 
     private final SnapshotPort port;
@@ -79,7 +79,7 @@ public final class SnapshotSchedule {
         }
     }
 
-    /** The random share is that of the count. */
+    /** The limit has the same random factor as the limit on the count. */
     private boolean hasTooManyRefusals(DataTree tree) {
         return refusedBytes > REFUSED_BYTES_MIN / 2
                 && refusedBytes

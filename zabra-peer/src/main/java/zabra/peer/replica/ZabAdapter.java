@@ -547,6 +547,11 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
+    public void copiesBestData(long from) {
+        events.copiesBestData(from);
+    }
+
+    @Override
     public void serverExcluded(long sid) {
         events.serverExcluded(sid);
     }

@@ -15,7 +15,13 @@ import zabra.storage.StorageException;
 
 final class RepairTest {
     @ParameterizedTest
-    @CsvSource({"3, DAMAGED, true", "2, DAMAGED, true", "1, DAMAGED, false", "1, WITHOUT_LOG, true", "3, MISPLACED, false"})
+    @CsvSource({
+        "3, DAMAGED, true",
+        "2, DAMAGED, true",
+        "1, DAMAGED, false",
+        "1, WITHOUT_LOG, true",
+        "3, MISPLACED, false"
+    })
     void damagedDataIsReplacedOnlyIfEachQuorumHasAnotherVoter(
             int voters, StorageException.Kind kind, boolean possible) throws IOException {
         SimulatedDisk disk = new SimulatedDisk();

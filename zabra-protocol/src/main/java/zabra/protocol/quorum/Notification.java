@@ -27,8 +27,9 @@ import zabra.protocol.MarshallingException;
  *    long ZABRAQRY          only in a query; m is then -1 if no change is open
  *    long ZABRAKPR          only with keeper.extensions; m is -1 in the same way
  *    long ZABRAFST          only if failover.timeoutMs is above 0; m is -1 in the same way
- *    long ZABRAEMP          only from an empty server with an epoch; m is -1 in the same way
+ *    long ZABRAEMP          only from a server without data of its own; m is -1 in the same way
  *    long ZABRAENS, long id only if the sender's data has an id; m is -1 in the same way
+ *    long ZABRASNP, long zxid only from a server without its log; m is -1 in the same way
  * </pre>
  *
  * @param state what the sender does
@@ -42,6 +43,8 @@ import zabra.protocol.MarshallingException;
  *     as far as it knows; null without one
  * @param marks what a Zabra server adds
  * @param ensembleId the id in the sender's data; 0 for none
+ * @param snapshotZxid the newest snapshot of a sender that has lost its log; otherwise {@link
+ *     #NO_SNAPSHOT}
  */
 public record Notification(
         PeerState state,
@@ -53,16 +56,22 @@ public record Notification(
         String config,
         String proposed,
         Set<Mark> marks,
-        long ensembleId)
+        long ensembleId,
+        long snapshotZxid)
         implements ElectionMessage {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
+
+    public static final long NO_SNAPSHOT = -1;
 
     /** The version that is sent. */
     public static final int VERSION = 2;
 
     /** The id of the ensemble follows this mark. */
     private static final long ID_MARK = 0x5a41_4252_4145_4e53L;
+
+    /** The zxid of a snapshot follows this mark. */
+    private static final long SNAPSHOT_MARK = 0x5a41_4252_4153_4e50L;
 
     private static final int LENGTH_28 = 28;
     private static final int LENGTH_40 = 40;
@@ -75,7 +84,7 @@ public record Notification(
         KEEPER(0x5a41_4252_414b_5052L),
         /** The sender has the fast failover. Releases before 0.7.0 never say so. */
         FAST_FAILOVER(0x5a41_4252_4146_5354L),
-        /** The sender has an epoch, but no data. A damaged server does not say so. */
+        /** The sender has no data that could count, although its vote has an epoch. */
         EMPTY(0x5a41_4252_4145_4d50L);
 
         private final long bytes;
@@ -100,7 +109,18 @@ public record Notification(
             long peerEpoch,
             int version,
             String config) {
-        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, Set.of(), 0);
+        this(
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                null,
+                Set.of(),
+                0,
+                NO_SNAPSHOT);
     }
 
     /** A notification of today's version, without a proposed config. */
@@ -126,7 +146,8 @@ public record Notification(
                 config,
                 text,
                 marks,
-                ensembleId);
+                ensembleId,
+                snapshotZxid);
     }
 
     public Notification withEnsembleId(long id) {
@@ -140,7 +161,23 @@ public record Notification(
                 config,
                 proposed,
                 marks,
-                id);
+                id,
+                snapshotZxid);
+    }
+
+    public Notification withSnapshot(long snapshot) {
+        return new Notification(
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                marks,
+                ensembleId,
+                snapshot);
     }
 
     public Notification asQuery() {
@@ -172,7 +209,8 @@ public record Notification(
                 config,
                 proposed,
                 more,
-                ensembleId);
+                ensembleId,
+                snapshotZxid);
     }
 
     public boolean query() {
@@ -213,7 +251,7 @@ public record Notification(
                 .writeLong(peerEpoch)
                 .writeInt(version)
                 .writeBuffer(config.getBytes(StandardCharsets.UTF_8));
-        if (proposed != null || !marks.isEmpty() || ensembleId != 0) {
+        if (proposed != null || !marks.isEmpty() || ensembleId != 0 || snapshotZxid >= 0) {
             out.writeString(proposed);
         }
         for (Mark each : Mark.values()) {
@@ -223,6 +261,9 @@ public record Notification(
         }
         if (ensembleId != 0) {
             out.writeLong(ID_MARK).writeLong(ensembleId);
+        }
+        if (snapshotZxid >= 0) {
+            out.writeLong(SNAPSHOT_MARK).writeLong(snapshotZxid);
         }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
@@ -260,11 +301,14 @@ public record Notification(
         String proposed = version > 1 ? readProposed(in) : null;
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
         long id = 0;
+        long snapshot = NO_SNAPSHOT;
         while (version > 1 && in.remaining() >= Long.BYTES) {
             long bytes = in.readLong();
             Arrays.stream(Mark.values()).filter(each -> each.bytes == bytes).forEach(marks::add);
             if (bytes == ID_MARK && in.remaining() >= Long.BYTES) {
                 id = in.readLong();
+            } else if (bytes == SNAPSHOT_MARK && in.remaining() >= Long.BYTES) {
+                snapshot = in.readLong();
             }
         }
         return new Notification(
@@ -277,7 +321,8 @@ public record Notification(
                 config,
                 proposed,
                 marks,
-                id);
+                id,
+                snapshot);
     }
 
     private static String readConfig(JuteReader in) {

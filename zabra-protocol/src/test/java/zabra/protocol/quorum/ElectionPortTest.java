@@ -197,7 +197,11 @@ class ElectionPortTest {
     @Test
     void theIdOfTheEnsembleFollowsTheMarks() {
         Notification plain = Notification.of(PeerState.LOOKING, 1, 2, 3, 4, "a");
-        for (Notification each : List.of(plain, plain.withEmpty().asQuery().withProposed("b"))) {
+        for (Notification each :
+                List.of(
+                        plain,
+                        plain.withSnapshot(0),
+                        plain.withEmpty().asQuery().withProposed("b"))) {
             Notification withId = each.withEnsembleId(-5);
             assertThat(feed(new ElectionMessageDecoder(), written(withId::write), 1))
                     .containsExactly(withId);

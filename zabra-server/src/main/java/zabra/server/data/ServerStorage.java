@@ -129,12 +129,7 @@ public final class ServerStorage {
 
         RecoveryOptions options = ExclusionFile.restrict(config.storage().recovery(), snapshotDisk);
         autocreate = config.ensemble().map(member -> Repair.autocreate(options, member.mayBegin()));
-        Recovery recovery =
-                new Recovery(
-                        snapshotDisk,
-                        logDisk,
-                        disk(config.dirs().log()),
-                        autocreate.isPresent() ? Repair.ofMember(options) : options);
+        Recovery recovery = recovery(autocreate.isPresent() ? Repair.ofMember(options) : options);
         snapshots =
                 new SnapshotThread(
                         files,
@@ -173,6 +168,10 @@ public final class ServerStorage {
                         fatal);
         scrubber = new Scrubber(config.storage().scrub(), this, files, snapshotDisk, logDisk);
         trial = new TrialStart(snapshotDisk, logDisk, config.storage().recovery());
+    }
+
+    private Recovery recovery(RecoveryOptions options) throws IOException {
+        return new Recovery(snapshotDisk, logDisk, disk(config.dirs().log()), options);
     }
 
     private Recovery.Recovered recoverOrAwaitRepair(
@@ -353,7 +352,8 @@ public final class ServerStorage {
                         autocreate.orElseThrow(),
                         proposed,
                         ExclusionFile.read(snapshotDisk),
-                        abstention);
+                        abstention,
+                        Repair.newestSnapshot(snapshotDisk, logDisk));
         restores.begin(state, RestoreMark.read(snapshotDisk));
         return state;
     }

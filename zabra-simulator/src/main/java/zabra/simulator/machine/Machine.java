@@ -72,6 +72,7 @@ public final class Machine {
     private boolean stopping;
     private boolean dataDiskFull;
     private Autocreate autocreate = Autocreate.TRUE;
+    private boolean needsId = true;
     private LiveSettings live;
     private Optional<OldZooKeeper> oldZooKeeper = Optional.empty();
 
@@ -351,6 +352,15 @@ public final class Machine {
     /** Sets {@code db.autocreate} from the next start on. */
     public void setAutocreate(Autocreate value) {
         autocreate = value;
+    }
+
+    /** As a leader, the server then gives the ensemble no id, like ZooKeeper. */
+    public void writeNoId() {
+        needsId = false;
+    }
+
+    boolean needsId() {
+        return needsId;
     }
 
     Autocreate autocreate() {

@@ -150,15 +150,7 @@ final class ServerProcess {
         Journal journal = journal(log, steps, fuse);
         ServerSettings settings = machine.settings(alone ? null : memberships.current());
         connections = connections(snapshots, network, settings.network());
-        Ensemble ensemble =
-                alone
-                        ? null
-                        : new Ensemble(
-                                settings.zab(),
-                                state(found, memberships),
-                                tampering.port(place.sid(), connections.port()),
-                                settings.member(),
-                                true);
+        Ensemble ensemble = alone ? null : ensemble(settings, state(found, memberships));
         peer = peer(settings, ensemble, journal, saving);
         processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
@@ -255,6 +247,15 @@ final class ServerProcess {
                 alone ? null : membership::everybody);
     }
 
+    private Ensemble ensemble(ServerSettings settings, ZabState state) {
+        return new Ensemble(
+                settings.zab(),
+                state,
+                tampering.port(machine.sid(), connections.port()),
+                settings.member(),
+                machine.needsId());
+    }
+
     private ZabState state(Found found, Memberships memberships) throws IOException {
         return new ZabState(
                 durable,
@@ -264,7 +265,8 @@ final class ServerProcess {
                 autocreate,
                 memberships.proposed(),
                 ExclusionFile.read(data),
-                found.abstention());
+                found.abstention(),
+                Repair.newestSnapshot(data, logs));
     }
 
     private Peer peer(

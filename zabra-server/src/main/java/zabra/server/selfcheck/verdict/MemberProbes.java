@@ -124,10 +124,10 @@ public final class MemberProbes {
     public Set<Long> singleServersWithData() {
         Membership all = status.member().orElseThrow().membership();
         Map<Long, CompletableFuture<Optional<String>>> asked = new HashMap<>();
-        for (long voter : all.voters()) {
-            if (voter != ownId) {
-                Optional<PeerAddress> at = address(all.members().get(voter), all);
-                asked.put(voter, Survey.start(() -> at.flatMap(client.get()::ask)));
+        for (Member other : all.members().values()) {
+            if (other.sid() != ownId && all.isVoter(other.sid())) {
+                Optional<PeerAddress> at = address(other, all);
+                asked.put(other.sid(), Survey.start(() -> at.flatMap(client.get()::ask)));
             }
         }
         asked.values().removeIf(answer -> answer.join().filter(MemberProbes::isSingle).isEmpty());

@@ -241,9 +241,10 @@ public final class QuorumMonitor {
         String advice =
                 voters.isEmpty()
                         ? " If no leader comes, see"
-                        : " It waits for %s, which may have writes that no running server has."
+                        : " It waits for %s, which may have writes that the other voters lack."
                                         .formatted(servers)
-                                + " Start %s. If that data is lost, too, see".formatted(servers);
+                                + " Start %s with the same members. If that data is lost, too, see"
+                                        .formatted(servers);
         return text + advice + " \"A server waits for others\" in docs/recovery.md.";
     }
 

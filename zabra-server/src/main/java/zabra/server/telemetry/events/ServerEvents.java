@@ -296,6 +296,14 @@ public final class ServerEvents implements PeerEvents {
     }
 
     @Override
+    public void copiesBestData(long from) {
+        LOG.warn(
+                "No quorum has data, so this server copies the data of server {}. If servers have"
+                        + " lost their disks or logs, the last writes may be gone",
+                from);
+    }
+
+    @Override
     public void serverExcluded(long sid) {
         restores.excluded(sid);
     }
