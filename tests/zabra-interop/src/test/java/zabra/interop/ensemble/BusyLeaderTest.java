@@ -94,6 +94,8 @@ final class BusyLeaderTest {
 
     /** ZooKeeper leads, and logs a write that nobody else gets. Then all servers are killed. */
     private void logAWriteThatIsNeverCommitted() throws IOException {
+        // Zabra leads once before, so that the ensemble's id is not its first write afterwards.
+        ensemble.makeLeader(ensemble.member(2));
         Member leader = ensemble.member(FOLLOWER);
         ensemble.makeLeader(leader);
         try (RawClient client = RawClient.connect(leader.port(), SESSION_MILLIS)) {

@@ -32,7 +32,7 @@ final class LostQuorumPageTest extends ThreeServers {
         for (int sid = 2; sid <= 3; sid++) {
             Files.copy(place(1).resolve("survivor.zip"), place(sid).resolve("survivor.zip"));
         }
-        onEach(command, 1, 2, 3);
+        onEach(command + " --yes", 1, 2, 3);
         start(2, 3, 1);
         assertServesTheData(3);
     }
@@ -61,7 +61,8 @@ final class LostQuorumPageTest extends ThreeServers {
         start(2);
         stopAll();
         shell.type(home, "cp -a 1/data/version-2 2/data/");
-        start(2, 3);
+        loseDisk(1);
+        start(1, 2, 3);
         assertServesTheData(2);
     }
 
