@@ -36,6 +36,7 @@ final class LostDataScenariosTest {
         ONE_OF_TWO_GETS_AN_EMPTY_DISK(2, it -> it.heals(Machine::replaceDisk)),
         ONE_OF_TWO_IS_DAMAGED(2, it -> it.heals(Run::damage)),
         ONE_OF_TWO_LOSES_ITS_LOG(2, it -> it.heals(LostDataScenariosTest::loseLog)),
+        THE_LEADER_OF_TWO_LOSES_ITS_DISK_IN_SILENCE(2, Run::replaceASilentLeader),
         ONE_OF_FOUR_IS_EMPTY_AND_ONE_IS_DOWN(4, Run::healsBesideAnAbsentVoter),
         TWO_EMPTY_VOTERS_COPY_THE_THIRD(3, Run::copyTheSurvivor),
         THREE_EMPTY_VOTERS_COPY_TWO(5, Run::copyTwoSurvivors),
@@ -98,6 +99,7 @@ final class LostDataScenariosTest {
         "empty voters forget what they heard,"
                 + " TWO_EMPTY_VOTERS_WAIT_FOR_A_VOTER_THAT_THEY_HAVE_HEARD",
         "an empty voter gives up a damaged one, NOBODY_GIVES_UP_A_DAMAGED_VOTER",
+        "a follower does not believe its empty leader, THE_LEADER_OF_TWO_LOSES_ITS_DISK_IN_SILENCE",
         "a first start needs all voters, TWO_OF_THREE_BEGIN",
         "no server knows its ensemble, A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE"
     })
@@ -160,6 +162,20 @@ final class LostDataScenariosTest {
                 assertAllHave("/a");
                 write("/b" + machine.sid());
             }
+        }
+
+        /** The follower does not wait for syncLimit, although its link stays open. */
+        void replaceASilentLeader() {
+            write("/a");
+            Machine leader = ensemble.leader();
+            for (int pick = 0; pick < 100; pick++) {
+                ensemble.network().swallowOne();
+            }
+            leader.replaceDisk();
+            ensemble.start(leader);
+            ensemble.run(5_000);
+            assertThat(all).allMatch(Machine::isServing);
+            assertAllHave("/a");
         }
 
         void healsBesideAnAbsentVoter() {

@@ -34,7 +34,7 @@ final class JoinDeadline {
         this.member = member;
         this.leader = leader;
         waits = member.startWaits();
-        reports = new LossReports(member);
+        reports = new LossReports(member, leader);
         startedAt = member.now();
     }
 

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.List;
 import java.util.OptionalLong;
+import zabra.consensus.election.Election;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -51,7 +52,7 @@ final class LeaderWatch {
         this.epoch = epoch;
         failover = member.failover();
         pace = member.pace();
-        reports = new LossReports(member);
+        reports = new LossReports(member, leader);
         startedAt = pace.running();
     }
 
@@ -169,6 +170,7 @@ final class LeaderWatch {
      */
     private boolean isWinningVote(Notification vote) {
         return vote.state() == PeerState.LOOKING
+                && vote.zxid() != Election.NO_DATABASE
                 && vote.electionEpoch() <= member.voting().round()
                 && vote.peerEpoch() < epoch;
     }

@@ -11,18 +11,23 @@ import zabra.protocol.quorum.PeerState;
 /** The voters that have told a learner that they have lost its leader. */
 final class LossReports {
     private final PhaseContext member;
+    private final long leader;
 
     /** When each voter has last said so. */
     private final Map<Long, Long> reports = new TreeMap<>();
 
-    LossReports(PhaseContext member) {
+    LossReports(PhaseContext member, long leader) {
+        this.leader = leader;
         this.member = member;
     }
 
-    /** A voter without data cannot help to elect another leader, so its report does not count. */
+    /**
+     * A voter without data may be unable to help another leader, so its report does not count. If
+     * that voter is the leader itself, its report proves the loss.
+     */
     void add(long from, Notification vote) {
         if (member.roster().isVoter(from)
-                && vote.zxid() != Election.NO_DATABASE
+                && (vote.zxid() != Election.NO_DATABASE || from == leader)
                 && vote.state() != PeerState.OBSERVING) {
             reports.put(from, member.now());
         }
