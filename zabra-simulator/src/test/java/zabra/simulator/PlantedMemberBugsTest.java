@@ -55,8 +55,7 @@ class PlantedMemberBugsTest {
                                 "server.1=a:1:2:participant;a:3\nversion=0",
                                 null,
                                 vote.marks(),
-                                vote.ensembleId(),
-                                vote.snapshotZxid());
+                                vote.data());
                     }
                 };
         found(silent)

@@ -42,9 +42,7 @@ import zabra.protocol.MarshallingException;
  * @param proposed the text of a later config that the sender has logged, and that is not committed
  *     as far as it knows; null without one
  * @param marks what a Zabra server adds
- * @param ensembleId the id in the sender's data; 0 for none
- * @param snapshotZxid the newest snapshot of a sender that has lost its log; otherwise {@link
- *     #NO_SNAPSHOT}
+ * @param data what a Zabra server says about its own files
  */
 public record Notification(
         PeerState state,
@@ -56,8 +54,7 @@ public record Notification(
         String config,
         String proposed,
         Set<Mark> marks,
-        long ensembleId,
-        long snapshotZxid)
+        Data data)
         implements ElectionMessage {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
@@ -94,6 +91,15 @@ public record Notification(
         }
     }
 
+    /**
+     * @param ensembleId the id in the sender's data; 0 for none
+     * @param snapshotZxid the newest snapshot of a sender that has lost its log; otherwise {@link
+     *     #NO_SNAPSHOT}
+     */
+    public record Data(long ensembleId, long snapshotZxid) {
+        static final Data UNKNOWN = new Data(0, NO_SNAPSHOT);
+    }
+
     public Notification {
         Set<Mark> copy = EnumSet.noneOf(Mark.class);
         copy.addAll(marks);
@@ -119,8 +125,7 @@ public record Notification(
                 config,
                 null,
                 Set.of(),
-                0,
-                NO_SNAPSHOT);
+                Data.UNKNOWN);
     }
 
     /** A notification of today's version, without a proposed config. */
@@ -137,17 +142,7 @@ public record Notification(
     /** The same with a proposed config, or without one if it is null. */
     public Notification withProposed(String text) {
         return new Notification(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                text,
-                marks,
-                ensembleId,
-                snapshotZxid);
+                state, leader, zxid, electionEpoch, peerEpoch, version, config, text, marks, data);
     }
 
     public Notification withEnsembleId(long id) {
@@ -161,8 +156,7 @@ public record Notification(
                 config,
                 proposed,
                 marks,
-                id,
-                snapshotZxid);
+                new Data(id, snapshotZxid()));
     }
 
     public Notification withSnapshot(long snapshot) {
@@ -176,8 +170,7 @@ public record Notification(
                 config,
                 proposed,
                 marks,
-                ensembleId,
-                snapshot);
+                new Data(ensembleId(), snapshot));
     }
 
     public Notification asQuery() {
@@ -209,8 +202,15 @@ public record Notification(
                 config,
                 proposed,
                 more,
-                ensembleId,
-                snapshotZxid);
+                data);
+    }
+
+    public long ensembleId() {
+        return data.ensembleId;
+    }
+
+    public long snapshotZxid() {
+        return data.snapshotZxid;
     }
 
     public boolean query() {
@@ -251,7 +251,7 @@ public record Notification(
                 .writeLong(peerEpoch)
                 .writeInt(version)
                 .writeBuffer(config.getBytes(StandardCharsets.UTF_8));
-        if (proposed != null || !marks.isEmpty() || ensembleId != 0 || snapshotZxid >= 0) {
+        if (proposed != null || !marks.isEmpty() || !data.equals(Data.UNKNOWN)) {
             out.writeString(proposed);
         }
         for (Mark each : Mark.values()) {
@@ -259,11 +259,11 @@ public record Notification(
                 out.writeLong(each.bytes);
             }
         }
-        if (ensembleId != 0) {
-            out.writeLong(ID_MARK).writeLong(ensembleId);
+        if (ensembleId() != 0) {
+            out.writeLong(ID_MARK).writeLong(ensembleId());
         }
-        if (snapshotZxid >= 0) {
-            out.writeLong(SNAPSHOT_MARK).writeLong(snapshotZxid);
+        if (snapshotZxid() >= 0) {
+            out.writeLong(SNAPSHOT_MARK).writeLong(snapshotZxid());
         }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
@@ -321,8 +321,7 @@ public record Notification(
                 config,
                 proposed,
                 marks,
-                id,
-                snapshot);
+                new Data(id, snapshot));
     }
 
     private static String readConfig(JuteReader in) {
