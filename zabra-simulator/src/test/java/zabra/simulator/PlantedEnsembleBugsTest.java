@@ -20,6 +20,7 @@ import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.Tampering;
 import zabra.storage.DelegatingDisk;
@@ -42,13 +43,8 @@ class PlantedEnsembleBugsTest {
 
     @Test
     void aLearnerThatAnswersPingsTooLongIsFound() {
-        Tampering longLeases =
-                new TamperedLinks() {
-                    @Override
-                    public MachineOptions options(MachineOptions drawn) {
-                        return super.options(drawn).withLeases();
-                    }
-
+        ScriptedEnsemble ensemble =
+                new ScriptedEnsemble(1) {
                     @Override
                     void receiving(Tampered link, List<QuorumMessage> messages) {
                         QuorumMessage minute = new QuorumMessage.Lease(-60_000);
@@ -59,7 +55,13 @@ class PlantedEnsembleBugsTest {
                                         .toList());
                     }
                 };
-        found(longLeases, 100).by("a client is disconnected before its session expires");
+        Machine isolated = ensemble.serving().follower(0);
+        ensemble.connect(isolated, 2 * ScriptedEnsemble.TICK_MILLIS);
+        ensemble.run(1_000);
+        ensemble.cut(isolated, ensemble.leader());
+        ensemble.cut(isolated, ensemble.follower(1));
+        assertThatThrownBy(() -> ensemble.run(20_000))
+                .hasMessageContaining("a client is disconnected before its session expires");
     }
 
     @Test
@@ -121,7 +123,8 @@ class PlantedEnsembleBugsTest {
                 new TamperedLinks() {
                     @Override
                     Notification voting(long sid, Notification vote) {
-                        return vote.leader() == sid
+                        // The first election needs true votes, or no empty voter would begin.
+                        return vote.leader() == sid && vote.peerEpoch() > 0
                                 ? Notification.of(
                                         vote.state(),
                                         sid,
