@@ -1,5 +1,6 @@
 package zabra.peer.connection;
 
+import java.util.Optional;
 import zabra.peer.access.AccessControl;
 import zabra.peer.access.ClientAccess;
 import zabra.peer.connection.RequestDispatcher.Verdict;
@@ -12,6 +13,7 @@ import zabra.protocol.Route;
  */
 final class AccessGate {
     private final ClientConnection connection;
+    private final ConnectionContext context;
     private final AccessControl control;
     private final LaneState lane;
 
@@ -22,7 +24,8 @@ final class AccessGate {
 
     AccessGate(ClientConnection connection, Lane scheduler) {
         this.connection = connection;
-        this.control = scheduler.context.shared.access();
+        this.context = scheduler.context;
+        this.control = context.shared.access();
         this.lane = scheduler.state;
     }
 
@@ -46,6 +49,31 @@ final class AccessGate {
             return check(xid, request, route);
         }
         return refuse(xid, request);
+    }
+
+    /**
+     * A client that has returned to its session wants to close the session. If the client lacks the
+     * rights for an ephemeral, the connection ends without a reply, and the session stays until it
+     * expires. Libraries ignore a lost connection in their {@code close}.
+     */
+    Verdict checkClose() {
+        lane.lockForRead();
+        if (connection.dispatcher.isMovePending()) {
+            // An older connection may have created ephemerals that the tree does not show yet.
+            connection.admission.retrySoon();
+            return Verdict.WAIT;
+        }
+        long sessionId = connection.sessionId();
+        Optional<String> ephemeral =
+                context.shared.sessionOwners().protectedEphemeral(sessionId, connection.identities());
+        if (ephemeral.isEmpty()) {
+            return Verdict.PASS;
+        }
+        if (connection.dispatcher.mayAnswerNow()) {
+            context.events.closeRefused(sessionId, connection.remoteAddress(), ephemeral.get());
+            connection.close(CloseReason.LAST_REPLY);
+        }
+        return Verdict.WAIT;
     }
 
     /** Answers with NoAuth, and counts what the rules refuse of the request. */

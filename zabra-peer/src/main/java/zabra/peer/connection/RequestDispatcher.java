@@ -205,6 +205,11 @@ final class RequestDispatcher implements FrameInput.Owner {
             verdict = admin.check(xid, request);
         }
         if (verdict == Verdict.PASS
+                && op == OpCode.CLOSE_SESSION
+                && !connection.handshake.asksForNewSession()) {
+            verdict = access.checkClose();
+        }
+        if (verdict == Verdict.PASS
                 && route == Route.READ
                 && context.shared.extensions().isLinearizable(request)) {
             verdict = awaitRound(xid);
@@ -315,7 +320,7 @@ final class RequestDispatcher implements FrameInput.Owner {
         return isMovePending() && (op == null || op.effect() != Effect.Read.RESTORES_WATCHES);
     }
 
-    private boolean isMovePending() {
+    boolean isMovePending() {
         return handle.ownerSince() > context.replica.lastZxid();
     }
 

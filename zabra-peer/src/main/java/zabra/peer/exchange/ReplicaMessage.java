@@ -22,7 +22,12 @@ public sealed interface ReplicaMessage
             boolean hasReadOnly,
             boolean readOnly,
             OpenStep step)
-            implements ReplicaMessage {}
+            implements ReplicaMessage {
+        public OpenSession withTimeout(int millis) {
+            return new OpenSession(
+                    connection, lastZxidSeen, millis, sessionId, password, hasReadOnly, readOnly, step);
+        }
+    }
 
     /** A connection is closed. */
     record Disconnected(ClientHandle connection) implements ReplicaMessage {}

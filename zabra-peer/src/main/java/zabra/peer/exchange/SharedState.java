@@ -1,5 +1,6 @@
 package zabra.peer.exchange;
 
+import zabra.peer.access.SessionOwners;
 import zabra.peer.access.AccessControl;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.load.Accounting;
@@ -33,6 +34,10 @@ public record SharedState(
 
     public AccessControl access() {
         return restrictions.access;
+    }
+
+    public SessionOwners sessionOwners() {
+        return new SessionOwners(tree, access());
     }
 
     public EventGate eventGate() {

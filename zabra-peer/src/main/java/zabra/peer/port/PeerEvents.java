@@ -31,6 +31,9 @@ public interface PeerEvents {
     /** A client sends requests before it has authenticated as this server requires. */
     default void loginMissing(String remoteAddress, Set<String> requiredSchemes) {}
 
+    /** A client may not close the session to which it has returned, because of that ephemeral. */
+    default void closeRefused(long sessionId, String remoteAddress, String ephemeral) {}
+
     default void largeRequestRefused(int bytes) {}
 
     default void frameTooLong(String remoteAddress, int length, int max) {}

@@ -1,5 +1,6 @@
 package zabra.peer.replica;
 
+import zabra.peer.access.SessionOwners;
 import java.util.ArrayDeque;
 import zabra.peer.access.AccessControl;
 import zabra.peer.exchange.ClientHandle;
@@ -35,6 +36,7 @@ final class Handshakes {
     private final LeaderLink leader;
     private final DataTree tree;
     private final AccessControl access;
+    private final SessionOwners owners;
     private final Account sessionBytes;
     private final PeerEvents events;
     private final int tickMillis;
@@ -61,6 +63,7 @@ final class Handshakes {
         this.leader = leader;
         this.tree = parts.tree();
         this.access = parts.shared().access();
+        this.owners = parts.shared().sessionOwners();
         this.sessionBytes = parts.memory().budget().of(MemoryKind.SESSIONS);
         this.events = parts.ports().events();
         this.tickMillis = options.tickMillis();
@@ -77,7 +80,9 @@ final class Handshakes {
         }
     }
 
-    void open(ReplicaMessage.OpenSession open) {
+    void open(ReplicaMessage.OpenSession asked) {
+        ReplicaMessage.OpenSession open =
+                asked.withTimeout(owners.timeoutMillis(asked.sessionId(), asked.timeoutMillis()));
         if (open.sessionId() != 0
                 && leader != null
                 && leader.isDelayed()

@@ -109,9 +109,9 @@ final class LeaderSessions {
      *
      * @return whether it must wait for the commit of the move
      */
-    boolean movedTo(SessionReporter learner, QuorumMessage.Revalidate ask) {
-        boolean raised = raisesTimeout(ask.sessionId(), ask.timeoutMillis());
-        tracker.attach(ask.sessionId(), learner, ask.timeoutMillis(), clock.monotonicMillis());
+    boolean movedTo(SessionReporter learner, long sessionId, int timeoutMillis) {
+        boolean raised = raisesTimeout(sessionId, timeoutMillis);
+        tracker.attach(sessionId, learner, timeoutMillis, clock.monotonicMillis());
         return raised;
     }
 

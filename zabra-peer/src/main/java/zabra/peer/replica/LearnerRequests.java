@@ -1,5 +1,6 @@
 package zabra.peer.replica;
 
+import zabra.peer.access.SessionOwners;
 import java.util.List;
 import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.PeerLink;
@@ -27,6 +28,7 @@ final class LearnerRequests {
     private final Proposer proposer;
     private final WaitingRequests waiting;
     private final OwnWrites own;
+    private final SessionOwners owners;
     private final PeerEvents events;
 
     LearnerRequests(ReplicaParts parts, Requests requests) {
@@ -35,6 +37,7 @@ final class LearnerRequests {
         this.proposer = requests.proposer();
         this.waiting = requests.waiting();
         this.own = requests.own();
+        this.owners = parts.shared().sessionOwners();
         this.events = parts.ports().events();
     }
 
@@ -147,8 +150,11 @@ final class LearnerRequests {
             learner.send(new QuorumMessage.Revalidated(sessionId, false));
             return;
         }
-        boolean awaitsCommit = leaderSessions.movedTo(leaderSessions.learner(sid), ask);
-        long zxid = own.moveSession(sessionId, ask.timeoutMillis());
+        // The learner may be a ZooKeeper, or may not have applied the newest ephemerals.
+        int timeoutMillis = owners.timeoutMillis(sessionId, ask.timeoutMillis());
+        boolean awaitsCommit =
+                leaderSessions.movedTo(leaderSessions.learner(sid), sessionId, timeoutMillis);
+        long zxid = own.moveSession(sessionId, timeoutMillis);
         learner.send(
                 zabra
                         ? new QuorumMessage.Revalidated(sessionId, true, zxid, awaitsCommit)

@@ -66,6 +66,7 @@ public final class ServerEvents implements PeerEvents {
     private final RareLine authFailures;
     private final RareLine saslFailures;
     private final RareLine missingLogins;
+    private final RareLine refusedCloses;
     private final RareLine largeRequests;
     private final RareLine longFrames;
     private final RareLine unknownOperations;
@@ -111,6 +112,7 @@ public final class ServerEvents implements PeerEvents {
         authFailures = new RareLine(clock::monotonicMillis);
         saslFailures = new RareLine(clock::monotonicMillis);
         missingLogins = new RareLine(clock::monotonicMillis);
+        refusedCloses = new RareLine(clock::monotonicMillis);
         largeRequests = new RareLine(clock::monotonicMillis);
         longFrames = new RareLine(clock::monotonicMillis);
         unknownOperations = new RareLine(clock::monotonicMillis);
@@ -429,6 +431,20 @@ public final class ServerEvents implements PeerEvents {
                                 + " scheme {}; give the client credentials{}",
                         remoteAddress,
                         String.join(" or ", requiredSchemes),
+                        more));
+    }
+
+    @Override
+    public void closeRefused(long sessionId, String remoteAddress, String ephemeral) {
+        refusedCloses.write(more ->
+                LOG.warn(
+                        "Client {} may not close session 0x{}: the client may neither create nor"
+                                + " delete the ephemeral {}. The session stays until it expires."
+                                + " If the client owns the session, let it log in again after"
+                                + " each reconnect{}",
+                        remoteAddress,
+                        Long.toHexString(sessionId),
+                        ephemeral,
                         more));
     }
 

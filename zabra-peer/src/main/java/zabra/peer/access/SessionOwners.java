@@ -1,0 +1,59 @@
+package zabra.peer.access;
+
+import java.util.List;
+import java.util.Optional;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
+import zabra.protocol.Paths;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+
+/**
+ * Keeps a client from deleting protected ephemerals by ending their session. Anybody can compute a
+ * session's password, so a return to a session proves nothing. The caller must be allowed to read
+ * the tree.
+ */
+public final class SessionOwners {
+    private static final int RIGHTS = Acl.CREATE | Acl.DELETE | Acl.ADMIN;
+
+    /** A session with more ephemerals keeps its timeout, because a search would delay writes. */
+    private static final int SEARCHED_EPHEMERALS_MAX = 1_000;
+
+    private final DataTree tree;
+    private final AccessControl control;
+
+    public SessionOwners(DataTree tree, AccessControl control) {
+        this.tree = tree;
+        this.control = control;
+    }
+
+    /** An ephemeral of the session that this client could neither create nor delete. */
+    public Optional<String> protectedEphemeral(long sessionId, List<Id> identities) {
+        ClientAccess rules = control.of(identities);
+        ZnodeView parent = new ZnodeView();
+        for (String path : tree.ephemerals(sessionId)) {
+            boolean allowed =
+                    (rules.allows(path, Need.CREATE_EPHEMERAL) || rules.allows(path, Need.DELETE))
+                            && tree.find(Paths.parent(path), parent)
+                            && control.acls().allows(parent.acl(), RIGHTS, identities);
+            if (!allowed) {
+                return Optional.of(path);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The timeout for a client that returns to a session. A session with protected ephemerals gets
+     * no shorter timeout, because the session would then expire between two pings of its owner. A
+     * client asks before its login, so the rule holds for every client.
+     */
+    public int timeoutMillis(long sessionId, int askedMillis) {
+        int presentMillis = tree.sessions().getOrDefault(sessionId, 0);
+        boolean keepsTimeout =
+                askedMillis < presentMillis
+                        && (tree.ephemeralCount(sessionId) > SEARCHED_EPHEMERALS_MAX
+                                || protectedEphemeral(sessionId, List.of()).isPresent());
+        return keepsTimeout ? presentMillis : askedMillis;
+    }
+}
