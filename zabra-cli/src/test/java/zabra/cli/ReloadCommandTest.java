@@ -152,6 +152,29 @@ final class ReloadCommandTest {
     }
 
     @Test
+    void theStatusNamesEachClientWithAnOldPassword() throws Exception {
+        start(1, JAAS);
+        try (ZabraClient connected = site.logIn("alice", "secret")) {
+            connected.sync("/").await();
+            site.writeJaas("user_alice=new old_password_alice=secret", "", "");
+            assertExit(0, site.reload(""), "new passwords: alice");
+            awaitText("(?s).*capacity-client-refused.*", this::status);
+        }
+        try (ZabraClient updated = site.logIn("alice", "new")) {
+            updated.sync("/").await();
+            assertThat(ReloadSite.eventually(() -> !status().contains("capacity-client"))).isTrue();
+        }
+        try (ZabraClient late = site.logIn("alice", "secret")) {
+            late.sync("/").await();
+            awaitText("(?s).*capacity-client-refused.*", this::status);
+            assertExit(
+                    0,
+                    site.servers.runLocally("top --view capacity --once"),
+                    "which has used the old password of alice");
+        }
+    }
+
+    @Test
     void aRemovedUserIsNamedAndStaysConnected() throws Exception {
         start(1, JAAS);
         try (ZabraClient alice = site.logIn("alice", "secret")) {

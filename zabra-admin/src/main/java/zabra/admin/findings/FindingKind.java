@@ -323,8 +323,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "a connected client may be unable to connect again as it did",
-            "Its authority, its user or its way of connecting is out of date. Update the client, or"
-                    + " shut it out with zabra session disconnect."),
+            "Its authority, its user, its password or its way of connecting is out of date. Update"
+                    + " the client, or shut it out with zabra session disconnect."),
     SAVED_COPY(
             "saved-copy",
             Scope.STATUS,

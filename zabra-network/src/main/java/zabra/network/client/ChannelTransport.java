@@ -54,6 +54,7 @@ final class ChannelTransport implements Transport {
     private final List<Id> proved;
     private final Optional<ShownCertificate> certificate;
     private final Supplier<SaslServers> saslServers;
+    private final Runnable onOldPassword;
     private volatile MechanismExchange sasl;
     private ByteBuf out;
     private boolean awaitsSocket;
@@ -63,6 +64,7 @@ final class ChannelTransport implements Transport {
      * @param secure whether TLS is between this and the socket
      * @param proved who the client is beside its address
      * @param saslServers gives null where clients cannot log in by SASL
+     * @param onOldPassword called when the client has logged in with a user's old password
      */
     ChannelTransport(
             Channel channel,
@@ -70,7 +72,8 @@ final class ChannelTransport implements Transport {
             boolean secure,
             List<Id> proved,
             Optional<ShownCertificate> certificate,
-            Supplier<SaslServers> saslServers) {
+            Supplier<SaslServers> saslServers,
+            Runnable onOldPassword) {
         this.channel = channel;
         this.plainSocket =
                 !secure && channel instanceof UnixChannel unix && unix.fd() instanceof Socket socket
@@ -84,6 +87,7 @@ final class ChannelTransport implements Transport {
         this.proved = proved;
         this.certificate = certificate;
         this.saslServers = saslServers;
+        this.onOldPassword = onOldPassword;
         this.address = remote.getAddress() + ":" + remote.getPort();
     }
 
@@ -230,7 +234,7 @@ final class ChannelTransport implements Transport {
     @Override
     public SaslExchange sasl() {
         if (sasl == null && saslServers.get() != null) {
-            sasl = new MechanismExchange(saslServers, address);
+            sasl = new MechanismExchange(saslServers, address, onOldPassword);
         }
         return sasl;
     }

@@ -77,7 +77,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                         secure,
                         proved,
                         certificate,
-                        listener::sasl);
+                        listener::sasl,
+() -> listener.usedOldPassword(connection));
         connection = new ClientConnection(loop.lane(), transport);
         LimitedReads reads = ctx.channel().config().getRecvByteBufAllocator();
         reads.limitTo(connection::readBytesMax);

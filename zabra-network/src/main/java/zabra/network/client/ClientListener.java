@@ -1,5 +1,6 @@
 package zabra.network.client;
 
+import zabra.network.sasl.SaslProof;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -71,6 +72,9 @@ public final class ClientListener {
     /** Hears of each connection, on its lane. */
     public interface Observer {
         default void opened(ClientConnection connection) {}
+
+        /** The client has logged in with a user's old password. */
+        default void usedOldPassword(ClientConnection connection) {}
 
         /** The connection has left {@link #connections}. */
         default void closed(ClientConnection connection) {}
@@ -276,6 +280,12 @@ public final class ClientListener {
         return logins != null && logins.accepts(user, Optional.of(password));
     }
 
+    /** Whether the login has used what is now the user's old password. */
+    public boolean hasOldPassword(SaslProof login) {
+        SaslServers logins = sasl;
+        return logins != null && logins.hasOldPassword(login);
+    }
+
     /** Empty for the console, and for the server's own user. Any thread. */
     public static Optional<Credentials> credentials(ClientConnection connection) {
         return connection.transport() instanceof ChannelTransport socket
@@ -302,6 +312,10 @@ public final class ClientListener {
         if (finishing) {
             connection.finish();
         }
+    }
+
+    void usedOldPassword(ClientConnection connection) {
+        observer.usedOldPassword(connection);
     }
 
     void closed(ClientConnection connection) {

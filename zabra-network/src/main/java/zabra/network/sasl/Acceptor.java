@@ -1,7 +1,7 @@
 package zabra.network.sasl;
 
 import java.io.IOException;
-import java.util.Map;
+import java.util.Optional;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * server. Thread-safe.
  */
 final class Acceptor {
-    private final Map<String, String> passwords;
+    private final Passwords passwords;
 
     /** Null where users have passwords. */
     private final KerberosLogin kerberos;
@@ -22,8 +22,8 @@ final class Acceptor {
     /** The names that both sides of a DIGEST-MD5 exchange must agree on. */
     record Digest(String protocol, String server) {}
 
-    private Acceptor(Map<String, String> passwords, KerberosLogin kerberos, Digest digest) {
-        this.passwords = Map.copyOf(passwords);
+    private Acceptor(Passwords passwords, KerberosLogin kerberos, Digest digest) {
+        this.passwords = passwords;
         this.kerberos = kerberos;
         this.digest = digest;
     }
@@ -32,10 +32,10 @@ final class Acceptor {
      * @throws IOException where Kerberos refuses this server
      */
     static Acceptor byKerberos(JaasSection section) throws IOException {
-        return new Acceptor(Map.of(), KerberosLogin.of(section), null);
+        return new Acceptor(Passwords.NONE, KerberosLogin.of(section), null);
     }
 
-    static Acceptor byPasswords(Map<String, String> passwords, Digest digest) {
+    static Acceptor byPasswords(Passwords passwords, Digest digest) {
         return new Acceptor(passwords, null, digest);
     }
 
@@ -44,11 +44,11 @@ final class Acceptor {
     }
 
     boolean hasUsers() {
-        return kerberos != null || !passwords.isEmpty();
+        return kerberos != null || !passwords.present().isEmpty();
     }
 
     /** Empty with Kerberos. */
-    Map<String, String> passwords() {
+    Passwords passwords() {
         return passwords;
     }
 
@@ -90,6 +90,7 @@ final class Acceptor {
          * @return null where the mechanism has nothing more to say
          */
         byte[] answer(byte[] token) throws SaslException {
+            callbacks.setToken(token);
             return acceptor.kerberos == null
                     ? server.evaluateResponse(token)
                     : acceptor.kerberos.as(() -> server.evaluateResponse(token));
@@ -102,6 +103,11 @@ final class Acceptor {
         /** Who the other side is, once the exchange is complete. */
         String proved() {
             return callbacks.proved();
+        }
+
+        /** The password of a complete exchange; empty with Kerberos. */
+        Optional<String> password() {
+            return callbacks.password();
         }
 
         void end() {

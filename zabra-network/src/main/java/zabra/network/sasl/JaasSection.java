@@ -1,5 +1,6 @@
 package zabra.network.sasl;
 
+import java.util.TreeMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import javax.security.auth.login.Configuration;
  */
 record JaasSection(String name, Configuration file, List<AppConfigurationEntry> entries) {
     private static final String USER = "user_";
+    private static final String OLD_PASSWORD = "old_password_";
     private static final String KERBEROS = "Krb5LoginModule";
     private static final Pattern SAFE_TO_SHOW =
             Pattern.compile(
@@ -99,21 +101,52 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
         }
     }
 
-    /** Passwords by user, from the options {@code usersDirectory} and {@code user_NAME}. */
+    /** The present password of each user. */
     Map<String, String> users(Consumer<String> warnings) throws IOException {
-        Map<String, String> users = new HashMap<>();
+        return passwords(warnings).present();
+    }
+
+    /** From the options {@code usersDirectory}, {@code user_NAME} and {@code old_password_NAME}. */
+    Passwords passwords(Consumer<String> warnings) throws IOException {
+        Map<String, String> present = new HashMap<>();
+        Map<String, String> old = new TreeMap<>();
         for (AppConfigurationEntry entry : entries) {
             if (entry.getOptions().get("usersDirectory") instanceof String directory) {
-                users.putAll(UsersDirectory.read(Path.of(directory), warnings));
+                Map<String, String> files = UsersDirectory.read(Path.of(directory), warnings);
+                old.putAll(withPrefix(OLD_PASSWORD, files));
+                files.keySet().removeIf(file -> file.startsWith(OLD_PASSWORD));
+                present.putAll(files);
             }
-            entry.getOptions()
-                    .forEach((key, value) -> {
-                        if (key.startsWith(USER)) {
-                            users.put(key.substring(USER.length()), String.valueOf(value));
-                        }
-                    });
+            present.putAll(withPrefix(USER, entry.getOptions()));
+            old.putAll(withPrefix(OLD_PASSWORD, entry.getOptions()));
         }
-        return users;
+        old.keySet().stream()
+                .filter(user -> !present.containsKey(user))
+                .forEach(user ->
+                        warnings.accept(
+                                OLD_PASSWORD
+                                        + user
+                                        + " has no effect, because there is no user "
+                                        + user
+                                        + ". Delete the old password."));
+        old.keySet().retainAll(present.keySet());
+        // A template leaves an empty or equal value while no password changes.
+        old.entrySet()
+                .removeIf(each ->
+                        each.getValue().isEmpty()
+                                || each.getValue().equals(present.get(each.getKey())));
+        return new Passwords(present, old);
+    }
+
+    /** The values whose keys have the prefix, by the rest of each key. */
+    private static Map<String, String> withPrefix(String prefix, Map<String, ?> values) {
+        Map<String, String> found = new HashMap<>();
+        values.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                found.put(key.substring(prefix.length()), String.valueOf(value));
+            }
+        });
+        return found;
     }
 
     /** The message for a section without {@link #users}. */

@@ -16,17 +16,18 @@ public final class MechanismExchange implements SaslExchange {
 
     private final Supplier<SaslServers> present;
     private final String remoteAddress;
+    private final Runnable onOldPassword;
     private Acceptor.Accepting exchange;
-
-    /** The logins with which the running exchange has begun. */
-    private SaslServers servers;
 
     private volatile List<SaslProof> proofs = List.of();
 
     /**
      * @param present asked for each login, because a reload may come after the client has connected
+     * @param onOldPassword runs when {@link #proofs} has got a login with a user's old password
      */
-    public MechanismExchange(Supplier<SaslServers> present, String remoteAddress) {
+    public MechanismExchange(
+            Supplier<SaslServers> present, String remoteAddress, Runnable onOldPassword) {
+        this.onOldPassword = onOldPassword;
         this.present = present;
         this.remoteAddress = remoteAddress;
     }
@@ -35,16 +36,14 @@ public final class MechanismExchange implements SaslExchange {
     public Answer take(byte[] token) {
         try {
             if (exchange == null) {
-                servers = presentServers();
-                exchange = servers.acceptor().begin();
+                exchange = presentServers().acceptor().begin();
             }
             byte[] answer = exchange.answer(token);
             if (!exchange.isComplete()) {
                 return new Challenge(answer);
             }
-            List<Id> identities = admit(exchange.proved());
+            List<Id> identities = admit(exchange.proved(), exchange.password());
             end();
-            LOG.info("{} logged in by SASL as {}", remoteAddress, identities.getFirst().id());
             return new Accepted(answer, identities);
         } catch (SaslException | RuntimeException e) {
             end();
@@ -66,18 +65,27 @@ public final class MechanismExchange implements SaslExchange {
     }
 
     /** A client decides how long an exchange takes, so a reload may have come in between. */
-    private List<Id> admit(String user) throws SaslException {
-        Optional<String> password = Optional.ofNullable(servers.acceptor().passwords().get(user));
+    private List<Id> admit(String user, Optional<String> password) throws SaslException {
         SaslServers now = presentServers();
         if (!now.accepts(user, password)) {
             throw new SaslException("a reload has removed or changed the user");
         }
         List<Id> identities = now.identities(user);
+        SaslProof proof = new SaslProof(user, identities.getFirst(), password);
         proofs =
                 Stream.concat(
                                 proofs.stream().filter(earlier -> !earlier.user().equals(user)),
-                                Stream.of(new SaslProof(user, identities.getFirst(), password)))
+                                Stream.of(proof))
                         .toList();
+        boolean isOld = now.hasOldPassword(proof);
+        LOG.info(
+                "{} logged in by SASL as {}{}",
+                remoteAddress,
+                proof.identity().id(),
+                isOld ? ", with the old password" : "");
+        if (isOld) {
+            onOldPassword.run();
+        }
         return identities;
     }
 
@@ -91,6 +99,5 @@ public final class MechanismExchange implements SaslExchange {
             exchange.end();
             exchange = null;
         }
-        servers = null;
     }
 }

@@ -71,7 +71,7 @@ public final class QuorumLogins {
         Acceptor acceptor =
                 server.isKerberos()
                         ? Acceptor.byKerberos(server)
-                        : Acceptor.byPasswords(users, DIGEST);
+                        : Acceptor.byPasswords(new Passwords(users, Map.of()), DIGEST);
         Map<String, ?> accepted = server.isKerberos() ? Map.of("", server.options()) : users;
         if (!options.proves()) {
             return new QuorumLogins(

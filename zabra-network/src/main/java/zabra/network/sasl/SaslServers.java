@@ -2,7 +2,6 @@ package zabra.network.sasl;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,11 +57,11 @@ public final class SaslServers {
                     options, Acceptor.byKerberos(section), List.of(), section.options());
         }
         List<String> warnings = new ArrayList<>();
-        Map<String, String> users = new HashMap<>(section.users(warnings::add));
+        Passwords users = section.passwords(warnings::add);
         if (!options.superPassword().isEmpty()) {
-            users.put(SaslAuthProvider.SUPER_USER, options.superPassword());
+            users = users.with(SaslAuthProvider.SUPER_USER, options.superPassword());
         }
-        if (users.isEmpty()) {
+        if (users.present().isEmpty()) {
             warnings.add(section.namesNoUser(options.jaasFile()));
         }
         return new SaslServers(options, Acceptor.byPasswords(users, DIGEST), warnings, Map.of());
@@ -83,7 +82,7 @@ public final class SaslServers {
      * @param remoteAddress the client's, for the log
      */
     public SaslExchange begin(String remoteAddress) {
-        return new MechanismExchange(() -> this, remoteAddress);
+        return new MechanismExchange(() -> this, remoteAddress, () -> {});
     }
 
     /** The mistakes in the files, with which a server still works. They may name users. */
@@ -99,7 +98,13 @@ public final class SaslServers {
     public boolean accepts(String user, Optional<String> password) {
         return password.isEmpty()
                 ? isKerberos()
-                : password.get().equals(acceptor.passwords().get(user));
+                : acceptor.passwords().accepts(user, password.get());
+    }
+
+    /** Whether the login has used what is now the user's old password. */
+    public boolean hasOldPassword(SaslProof login) {
+        String old = acceptor.passwords().old().get(login.user());
+        return login.password().filter(used -> used.equals(old)).isPresent();
     }
 
     /** An argument is empty if clients cannot log in. */
@@ -111,15 +116,13 @@ public final class SaslServers {
      * Whether a client that can log in now may be refused by the next logins, which may be none.
      */
     public boolean losesUsersWith(Optional<SaslServers> next) {
-        UserChanges users = changes(Optional.of(this), next);
-        return !users.removed().isEmpty()
-                || !users.replaced().isEmpty()
+        return !passwords(next).acceptsAll(acceptor.passwords())
                 || (isKerberos()
                         && next.filter(other -> other.kerberos.equals(kerberos)).isEmpty());
     }
 
-    private static Map<String, String> passwords(Optional<SaslServers> logins) {
-        return logins.map(own -> own.acceptor.passwords()).orElse(Map.of());
+    private static Passwords passwords(Optional<SaslServers> logins) {
+        return logins.map(own -> own.acceptor.passwords()).orElse(Passwords.NONE);
     }
 
     /** False if this server uses Kerberos, and no KDC answered. */

@@ -1,6 +1,6 @@
 package zabra.network.sasl;
 
-import java.util.Map;
+import java.util.Optional;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.NameCallback;
@@ -11,18 +11,40 @@ import javax.security.sasl.RealmCallback;
 
 /** What a mechanism asks during one exchange: the password of a user, and who may log in. */
 final class ServerCallbacks implements CallbackHandler {
-    private final Map<String, String> passwords;
+    private final Passwords passwords;
     private String user;
+
+    /** The client's last token. */
+    private byte[] token = {};
+
+    /** The password that the mechanism has got; null before, and with Kerberos. */
+    private String tested;
 
     /** The name that the client has proved; null before. */
     private String proved;
 
-    ServerCallbacks(Map<String, String> passwords) {
+    ServerCallbacks(Passwords passwords) {
         this.passwords = passwords;
     }
 
     String proved() {
         return proved;
+    }
+
+    Optional<String> password() {
+        return Optional.ofNullable(tested);
+    }
+
+    /** The mechanism is about to evaluate this token. */
+    void setToken(byte[] next) {
+        token = next;
+    }
+
+    private String choosePassword() {
+        String old = passwords.old().get(user);
+        return old != null && new DigestResponse(token).isMadeWith(user, old)
+                ? old
+                : passwords.present().get(user);
     }
 
     @Override
@@ -35,9 +57,9 @@ final class ServerCallbacks implements CallbackHandler {
                     name.setName(user);
                 }
                 case PasswordCallback password -> {
-                    String known = user == null ? null : passwords.get(user);
-                    if (known != null) {
-                        password.setPassword(known.toCharArray());
+                    tested = user == null ? null : choosePassword();
+                    if (tested != null) {
+                        password.setPassword(tested.toCharArray());
                     }
                 }
                 case AuthorizeCallback authorize -> {

@@ -76,7 +76,7 @@ final class ConnectionLimitsTest {
 
     private static ChannelTransport transport(Accepted accepted) {
         return new ChannelTransport(
-                accepted, () -> {}, false, List.of(), Optional.empty(), () -> null);
+                accepted, () -> {}, false, List.of(), Optional.empty(), () -> null, () -> {});
     }
 
     private static void serveAndClose(Accepted accepted) throws Exception {

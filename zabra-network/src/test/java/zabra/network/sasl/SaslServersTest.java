@@ -1,5 +1,10 @@
 package zabra.network.sasl;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.charset.StandardCharsets;
+import java.util.Random;
+import java.util.Optional;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -112,6 +117,65 @@ class SaslServersTest {
                 .containsExactly(new Id("sasl", "ann"), new Id("super", ""));
         assertThat(identities(logIn(servers, "super", "root")))
                 .containsExactly(new Id("sasl", "super"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bob, 0ld", "bob, ü€ x=y", "böb, für", "b€b, 'a,b:c'"})
+    void aUserHasOneIdentityWithItsOldAndItsNewPassword(String user, String old)
+            throws IOException {
+        SaslServers servers =
+                start(
+                        "Server { a.B required \"user_%s\"=\"new\" \"old_password_%s\"=\"%s\"; };"
+                                .formatted(user, user, old));
+        for (String authorizationId : Arrays.asList(null, user)) {
+            for (String password : List.of("new", old)) {
+                assertThat(identities(logIn(servers, user, password, authorizationId)))
+                        .containsExactly(new Id("sasl", user));
+            }
+        }
+        assertThat(logIn(servers, user, "gu3ss")).isInstanceOf(SaslExchange.Refused.class);
+    }
+
+    @Test
+    void anOldPasswordNeedsAUserAndAValue() throws IOException {
+        Path users = Files.createDirectory(directory.resolve("users"));
+        Files.writeString(users.resolve("ann"), "new");
+        Files.writeString(users.resolve("old_password_ann"), "old");
+        Files.writeString(users.resolve("old_password_gone"), "old");
+        SaslServers servers =
+                start(
+                        "Server { a.B required user_bob=\"b0b\" old_password_bob=\"\" usersDirectory=\""
+                                + users
+                                + "\"; };");
+        assertThat(servers.accepts("ann", Optional.of("old"))).isTrue();
+        assertThat(servers.accepts("old_password_ann", Optional.of("old"))).isFalse();
+        assertThat(servers.accepts("gone", Optional.of("old"))).isFalse();
+        assertThat(servers.accepts("bob", Optional.of(""))).isFalse();
+        assertThat(servers.warnings()).singleElement().asString().contains("no user gone");
+    }
+
+    @Test
+    void onlyTheEndOfAnOldPasswordLosesClients() throws IOException {
+        SaslServers before = start("Server { a.B required user_bob=old; };");
+        SaslServers both = start("Server { a.B required user_bob=new old_password_bob=old; };");
+        SaslServers after = start("Server { a.B required user_bob=new; };");
+        assertThat(before.losesUsersWith(Optional.of(both))).isFalse();
+        assertThat(both.losesUsersWith(Optional.of(after))).isTrue();
+        assertThat(SaslServers.changes(Optional.of(both), Optional.of(after)).replaced())
+                .containsExactly("bob");
+    }
+
+    @Test
+    void anyBytesAreAResponseThatNoPasswordHasMade() {
+        Random random = new Random(1);
+        String alphabet = "\"\\=, a\n\u00ff";
+        for (int run = 0; run < 200; run++) {
+            StringBuilder text = new StringBuilder("nonce=\"" + "\\a".repeat(random.nextInt(3000)));
+            random.ints(random.nextInt(200), 0, alphabet.length())
+                    .forEach(each -> text.append(alphabet.charAt(each)));
+            byte[] token = text.toString().getBytes(StandardCharsets.ISO_8859_1);
+            assertThat(new DigestResponse(token).isMadeWith("bob", "b0b")).isFalse();
+        }
     }
 
     @Test

@@ -120,7 +120,8 @@ public final class ConnectedClients {
                 .map(login -> "whose user " + login.user() + " is removed or has another password")
                 .or(() ->
                         ClientShutOut.lack(RecentClients.Client.of(connection), settings.config())
-                                .map(what -> "which lacks " + what));
+                                .map(what -> "which lacks " + what))
+                .or(() -> forecast.oldPassword(used));
     }
 
     /** A sentence for each connected user whose login a reload would end. */

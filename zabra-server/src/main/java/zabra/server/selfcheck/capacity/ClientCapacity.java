@@ -56,6 +56,26 @@ public final class ClientCapacity implements ClientListener.Observer {
                 });
     }
 
+    @Override
+    public void usedOldPassword(ClientConnection connection) {
+        setRefused(
+                connection,
+                () ->
+                        ClientListener.credentials(connection)
+                                .flatMap(used ->
+                                        used.certificate()
+                                                .flatMap(ClientCapacity::authorityProblem)
+                                                .or(() -> oldPassword(used))));
+    }
+
+    /** A reason for {@link #setRefused}, if the client has logged in with an old password. */
+    public Optional<String> oldPassword(Credentials used) {
+        return used.logins().stream()
+                .filter(listener::hasOldPassword)
+                .findFirst()
+                .map(login -> "which has used the old password of " + login.user());
+    }
+
     private void watch(ClientConnection connection, X509Certificate certificate) {
         Place place =
                 new Place(CertificateCapacity.warningTime(certificate), numbers.incrementAndGet());
