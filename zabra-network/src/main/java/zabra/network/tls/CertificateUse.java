@@ -29,26 +29,33 @@ public enum CertificateUse {
     }
 
     /**
+     * @param byName whether a list of trusted uses allows them
+     */
+    record Uses(Set<CertificateUse> allowed, boolean byName) {}
+
+    /**
      * Reads what {@code openssl x509 -addtrust} and {@code -addreject} write behind a certificate.
      * Without such bytes, every use is allowed.
      */
-    static Set<CertificateUse> allowedBy(byte[] settings) throws IOException {
+    static Uses read(byte[] settings) throws IOException {
         Set<CertificateUse> allowed = EnumSet.allOf(CertificateUse.class);
         if (settings.length == 0) {
-            return allowed;
+            return new Uses(allowed, false);
         }
         try {
+            boolean byName = false;
             ByteBuffer lists = content(ByteBuffer.wrap(settings));
             while (lists.hasRemaining()) {
                 int tag = lists.get(lists.position()) & 0xff;
                 ByteBuffer list = content(lists);
                 if (tag == TRUSTED) {
                     allowed.retainAll(named(list));
+                    byName = true;
                 } else if (tag == REJECTED) {
                     allowed.removeAll(named(list));
                 }
             }
-            return allowed;
+            return new Uses(allowed, byName);
         } catch (BufferUnderflowException e) {
             throw new IOException("the uses behind a certificate are damaged", e);
         }

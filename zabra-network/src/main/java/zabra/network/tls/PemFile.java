@@ -11,13 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** The certificates and keys in the {@link PemBlock blocks} of a text file. */
 public final class PemFile {
     private static final Set<String> PLAIN = Set.of("CERTIFICATE", "X509 CERTIFICATE");
 
-    private record Entry(X509Certificate certificate, Set<CertificateUse> uses) {}
+    private record Entry(X509Certificate certificate, CertificateUse.Uses uses) {}
 
     private final List<Entry> entries = new ArrayList<>();
     private final List<PrivateKey> keys = new ArrayList<>();
@@ -65,8 +65,7 @@ public final class PemFile {
         X509Certificate certificate =
                 (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
         return new Entry(
-                certificate,
-                CertificateUse.allowedBy(hasUses(block) ? in.readAllBytes() : new byte[0]));
+                certificate, CertificateUse.read(hasUses(block) ? in.readAllBytes() : new byte[0]));
     }
 
     public List<X509Certificate> certificates() {
@@ -75,25 +74,23 @@ public final class PemFile {
 
     /** The certificates that the file does not exclude from any of these uses. */
     public List<X509Certificate> certificatesFor(CertificateUse... uses) {
-        return firstEntries()
-                .filter(entry -> entry.uses.containsAll(List.of(uses)))
-                .map(Entry::certificate)
-                .toList();
+        return certificatesWith(given -> given.allowed().containsAll(List.of(uses)));
     }
 
-    /** The certificates that the file excludes from this use. */
-    List<X509Certificate> rejectedFor(CertificateUse use) {
-        return firstEntries()
-                .filter(entry -> !entry.uses.contains(use))
-                .map(Entry::certificate)
-                .toList();
+    RejectingTrust.Marks marksFor(CertificateUse use) {
+        return new RejectingTrust.Marks(
+                certificatesWith(given -> !given.allowed().contains(use)),
+                certificatesWith(given -> given.allowed().contains(use) && given.byName()));
     }
 
     /** Takes only the first block of a repeated certificate, as OpenSSL does. */
-    private Stream<Entry> firstEntries() {
+    private List<X509Certificate> certificatesWith(Predicate<CertificateUse.Uses> wanted) {
         Map<X509Certificate, Entry> first = new LinkedHashMap<>();
         entries.forEach(entry -> first.putIfAbsent(entry.certificate, entry));
-        return first.values().stream();
+        return first.values().stream()
+                .filter(entry -> wanted.test(entry.uses))
+                .map(Entry::certificate)
+                .toList();
     }
 
     public List<PrivateKey> keys() {

@@ -3,32 +3,65 @@ package zabra.network.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Refuses a chain that has a rejected authority, as OpenSSL does. The JDK would accept that chain
- * if a trusted root has signed the rejected authority.
+ * Refuses each certificate below a rejected authority, as OpenSSL does. The JDK would accept it if
+ * the store also has the root above that authority, or an intermediate below it.
  */
 final class RejectingTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager jdk;
-    private final List<X509Certificate> rejected;
+    private final Marks marks;
 
-    RejectingTrust(X509ExtendedTrustManager jdk, List<X509Certificate> rejected) {
+    /**
+     * The certificates of a PEM file that have a mark for one use.
+     *
+     * @param trusted have the use by name, so the authorities above them do not matter
+     */
+    record Marks(List<X509Certificate> rejected, List<X509Certificate> trusted) {
+        static final Marks NONE = new Marks(List.of(), List.of());
+    }
+
+    RejectingTrust(X509ExtendedTrustManager jdk, Marks marks) {
         this.jdk = jdk;
-        this.rejected = rejected;
+        this.marks = marks;
+    }
+
+    private void refuseRejected(X509Certificate[] chain) throws CertificateException {
+        if (hasRejectedSigner(chain)) {
+            throw new CertificateException(
+                    "the trust store rejects an authority of its chain for this use");
+        }
+    }
+
+    /** Follows the signatures through the store, too, because a caller chooses what it sends. */
+    private boolean hasRejectedSigner(X509Certificate... chain) {
+        List<X509Certificate> known = new ArrayList<>(marks.rejected);
+        Collections.addAll(known, jdk.getAcceptedIssuers());
+        Collections.addAll(known, chain);
+        List<X509Certificate> path = new ArrayList<>(List.of(chain[0]));
+        for (int i = 0; i < path.size(); i++) {
+            X509Certificate below = path.get(i);
+            if (i > 0 && hasKeyOf(marks.rejected, below)) {
+                return true;
+            }
+            if (!hasKeyOf(marks.trusted, below)) {
+                known.stream()
+                        .filter(each -> !path.contains(each) && Signers.hasSigned(each, below))
+                        .forEachOrdered(path::add);
+            }
+        }
+        return false;
     }
 
     /** Compares the keys, because one authority can have several certificates. */
-    private void refuseRejected(X509Certificate[] chain) throws CertificateException {
-        for (X509Certificate signer : List.of(chain).subList(1, chain.length)) {
-            if (rejected.stream()
-                    .anyMatch(one -> one.getPublicKey().equals(signer.getPublicKey()))) {
-                throw new CertificateException(
-                        "the trust store rejects an authority of its chain for this use");
-            }
-        }
+    private static boolean hasKeyOf(List<X509Certificate> all, X509Certificate certificate) {
+        return all.stream().anyMatch(one -> one.getPublicKey().equals(certificate.getPublicKey()));
     }
 
     @Override
@@ -73,8 +106,11 @@ final class RejectingTrust extends X509ExtendedTrustManager {
         refuseRejected(chain);
     }
 
+    /** A running server notices by this list that it has lost an authority. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return jdk.getAcceptedIssuers();
+        return Stream.of(jdk.getAcceptedIssuers())
+                .filter(authority -> !hasRejectedSigner(authority))
+                .toArray(X509Certificate[]::new);
     }
 }

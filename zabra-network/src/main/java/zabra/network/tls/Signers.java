@@ -28,7 +28,7 @@ final class Signers {
         return List.copyOf(all.subList(presented.size(), all.size()));
     }
 
-    private static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
+    static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
         if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
             return false;
         }

@@ -186,10 +186,10 @@ final class StoreContent {
         return all;
     }
 
-    /** The certificates that a PEM file excludes from this use. */
-    List<X509Certificate> rejected(CertificateUse use) throws TlsException {
+    /** The certificates that a PEM file rejects or trusts by name for this use. */
+    RejectingTrust.Marks marks(CertificateUse use) throws TlsException {
         try {
-            return hasUses() ? PemFile.read(bytes, null).rejectedFor(use) : List.of();
+            return hasUses() ? PemFile.read(bytes, null).marksFor(use) : RejectingTrust.Marks.NONE;
         } catch (IOException | GeneralSecurityException e) {
             throw broken(e);
         }

@@ -238,9 +238,9 @@ public final class TlsContext {
                             revocable(List.of(plain.getAcceptedIssuers()), revocation)));
         }
         X509ExtendedTrustManager jdk = (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-        List<X509Certificate> rejected =
-                trusted.isEmpty() ? List.of() : trusted.get().rejected(use);
-        return rejected.isEmpty() ? jdk : new RejectingTrust(jdk, rejected);
+        RejectingTrust.Marks marks =
+                trusted.isEmpty() ? RejectingTrust.Marks.NONE : trusted.get().marks(use);
+        return marks.rejected().isEmpty() ? jdk : new RejectingTrust(jdk, marks);
     }
 
     private static KeyStore emptyStore(String type) throws GeneralSecurityException {

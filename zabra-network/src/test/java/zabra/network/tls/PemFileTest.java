@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,8 +174,11 @@ final class PemFileTest {
     }
 
     private boolean openssl(String... arguments) throws Exception {
-        return new ProcessBuilder(
-                                Stream.concat(Stream.of("openssl"), Stream.of(arguments)).toList())
+        return succeeds(Stream.concat(Stream.of("openssl"), Stream.of(arguments)).toList());
+    }
+
+    private boolean succeeds(List<String> command) throws Exception {
+        return new ProcessBuilder(command)
                         .directory(home.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -254,6 +258,7 @@ final class PemFileTest {
         }
     }
 
+    /** A block with ! is rejected for clients, and a block with + is trusted for them by name. */
     @ParameterizedTest
     @CsvSource({
         "root middle!, false",
@@ -261,7 +266,13 @@ final class PemFileTest {
         "root leaf!, true",
         "root! root, false",
         "root root!, true",
-        "root other!, true"
+        "root other!, true",
+        "root! middle, false",
+        "middle root!, false",
+        "root! middle+, true",
+        "middle other!, true",
+        "middle, true",
+        "other, false"
     })
     @Tag("slow")
     void aRejectedCertificateRefusesItsChain(String blocks, boolean accepted) throws Exception {
@@ -273,21 +284,34 @@ final class PemFileTest {
                 Map.of("root", root, "middle", middle, "leaf", leaf, "other", authority("other"));
         StringBuilder text = new StringBuilder();
         for (String block : blocks.split(" ", -1)) {
-            stores.write("one", pem(all.get(block.replace("!", ""))));
-            if (block.endsWith("!")) {
-                assertThat(openssl("x509 -in one -out one -addreject clientAuth".split(" ", -1)))
+            stores.write("one", pem(all.get(block.replaceAll("[!+]", ""))));
+            if (!all.containsKey(block)) {
+                String option = block.endsWith("!") ? "-addreject" : "-addtrust";
+                assertThat(openssl("x509", "-in", "one", "-out", "one", option, "clientAuth"))
                         .isTrue();
             }
             text.append(Files.readString(home.resolve("one")));
         }
-        Path trust = stores.write("trust.pem", text.toString());
-        stores.write("leaf", pem(leaf));
-        stores.write("middle", pem(middle));
-        String verify = "verify -purpose sslclient -CAfile trust.pem -untrusted middle leaf";
-        assertThat(openssl(verify.split(" ", -1))).isEqualTo(accepted);
-        TlsOptions options = TestStores.mutual(stores.write(leaf), trust, NameRules.UNCHECKED);
-        assertThat(TlsContext.read(options).trustFault().orElse(""))
-                .matches(accepted ? "" : ".*will reject this certificate when.*");
+        Path trust = stores.write("ca.pem", text.toString());
+        stores.write("client.pem", pem(leaf) + pem(middle));
+        assertThat(passesTheManualsCommand()).isEqualTo(accepted);
+        TlsContext server =
+                TlsContext.read(TestStores.mutual(stores.write(leaf), trust, NameRules.UNCHECKED));
+        X509Certificate[] whole = leaf.getCertificatePathWithRoot();
+        // A client need not send an authority that the store has.
+        for (int sent = blocks.contains("middle") ? 1 : 2; sent <= whole.length; sent++) {
+            assertThat(server.trustsCaller(Arrays.copyOf(whole, sent)))
+                    .as("a chain of %d", sent)
+                    .isEqualTo(accepted);
+        }
+    }
+
+    private boolean passesTheManualsCommand() throws Exception {
+        String script =
+                Files.readString(Path.of("../docs/tls.md"))
+                        .replaceFirst("(?s).*\n(verify\\(\\).*?)```.*", "$1");
+        assertThat(script).startsWith("verify()");
+        return succeeds(List.of("bash", "-c", "store=ca.pem chain=client.pem\n" + script));
     }
 
     @Test
