@@ -64,6 +64,10 @@ final class InProcessEnsemble implements AutoCloseable {
         return ports.get(sid + 3);
     }
 
+    int electionPort(int sid) {
+        return ports.get(sid + 7);
+    }
+
     int consolePort(int sid) {
         return ports.get(sid + 11);
     }
@@ -73,7 +77,7 @@ final class InProcessEnsemble implements AutoCloseable {
     }
 
     String quorumAddress(int sid) {
-        return "127.0.0.1:" + quorumPort(sid) + ":" + ports.get(sid + 7);
+        return "127.0.0.1:" + quorumPort(sid) + ":" + electionPort(sid);
     }
 
     Path file(int sid) {

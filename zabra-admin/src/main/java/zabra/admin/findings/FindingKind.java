@@ -718,8 +718,8 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.BLOCKER,
             StopRule.BLOCKS,
-            "ZooKeeper checks the host names of other servers, and Zabra would not",
-            "Add ssl.quorum.hostnameVerification=true."),
+            "the servers check host names, and the certificate lacks this server's",
+            "Issue a certificate with this name, or the other servers refuse this one."),
     CONFIG_WILDCARD_HOST(
             "config-wildcard-host",
             Scope.CHECK,

@@ -98,6 +98,20 @@ public final class QuorumNetwork {
                                 new Log()));
         this.electionPort = port(ServerPort.Kind.ELECTION, tls, sasl, connections::acceptElection);
         this.quorumPort = port(ServerPort.Kind.QUORUM, tls, sasl, connections::acceptQuorum);
+        CertificateCalls calls =
+                new CertificateCalls(
+                        loop,
+                        () -> dialer(ServerPort.Kind.ELECTION, tls.calling(), QuorumSasl.OFF),
+                        this::electionAddressesOfOthers,
+                        this::dialVoters);
+        tls.whenCallerIsUnknown(calls::callAll);
+    }
+
+    private List<PeerAddress> electionAddressesOfOthers() {
+        return membership.get().members().values().stream()
+                .filter(member -> member.sid() != sid)
+                .flatMap(member -> electionAddresses(member).stream())
+                .toList();
     }
 
     private NettyDialer dialer(ServerPort.Kind port, QuorumTls tls, QuorumSasl sasl) {

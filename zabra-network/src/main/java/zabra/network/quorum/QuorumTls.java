@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import zabra.network.threads.Work;
 import zabra.network.tls.Caller;
 import zabra.network.tls.Handshakes;
+import zabra.network.tls.MemberNames;
 import zabra.network.tls.PortMode;
 import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsDialer;
@@ -14,7 +15,7 @@ import zabra.network.tls.TlsPort;
 /** Whether and how a connection between servers begins with TLS. Loop only. */
 public final class QuorumTls {
     /** Servers speak plain text. */
-    public static final QuorumTls OFF = new QuorumTls(null, null, false, PortMode.PLAIN);
+    public static final QuorumTls OFF = new QuorumTls(null, null, null, false, PortMode.PLAIN);
 
     /** More than there are servers. */
     private static final int HANDSHAKES_MAX = 64;
@@ -26,13 +27,19 @@ public final class QuorumTls {
     private final TlsDialer dialer;
 
     private final Supplier<TlsContext> context;
+    private final MemberNames names;
     private final Handshakes handshakes;
     private final OpenChannels open = new OpenChannels();
     private boolean calls;
     private PortMode accepts;
 
     private QuorumTls(
-            Supplier<TlsContext> context, Handshakes handshakes, boolean calls, PortMode accepts) {
+            Supplier<TlsContext> context,
+            MemberNames names,
+            Handshakes handshakes,
+            boolean calls,
+            PortMode accepts) {
+        this.names = names;
         this.context = context;
         this.handshakes = handshakes;
         this.calls = calls;
@@ -49,9 +56,11 @@ public final class QuorumTls {
      * @param context asked for each connection
      */
     public static QuorumTls of(Supplier<TlsContext> context, boolean calls, PortMode accepts) {
+        MemberNames names = new MemberNames();
         // With threads of their own: no storm of clients delays a vote.
         return new QuorumTls(
-                context,
+                () -> context.get().acceptNames(names),
+                names,
                 new Handshakes(HANDSHAKES_MAX, HANDSHAKES_MAX, Work.MEMBER_TLS),
                 calls,
                 accepts);
@@ -59,14 +68,26 @@ public final class QuorumTls {
 
     /** A copy with other modes, for a probe. Any thread. */
     QuorumTls with(QuorumTlsOptions options) {
-        return new QuorumTls(context, handshakes, options.calls(), options.accepts());
+        return new QuorumTls(context, names, handshakes, options.calls(), options.accepts());
     }
 
     /** A copy with other certificates, for a probe. Any thread. */
     QuorumTls with(TlsContext other, QuorumTlsOptions options) {
         return handshakes == null
                 ? of(() -> other, options.calls(), options.accepts())
-                : new QuorumTls(() -> other, handshakes, options.calls(), options.accepts());
+                : new QuorumTls(() -> other, names, handshakes, options.calls(), options.accepts());
+    }
+
+    /** A copy that calls with TLS, also while this server still calls in plain text. */
+    QuorumTls calling() {
+        return new QuorumTls(context, names, handshakes, true, accepts);
+    }
+
+    /** See {@link MemberNames#whenCallerIsUnknown}. Any thread. */
+    void whenCallerIsUnknown(Runnable action) {
+        if (names != null) {
+            names.whenCallerIsUnknown(action);
+        }
     }
 
     /** Changes the modes, and closes the connections that do not fit the new modes. */

@@ -20,6 +20,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private final NameRules names;
     private volatile Collection<String> members = List.of();
 
+    /** Null unless the names that the members show count. */
+    private volatile Known known;
+
+    private record Known(MemberNames members, X509Certificate own) {}
+
     PeerTrust(X509ExtendedTrustManager jdk, NameRules names) {
         this.jdk = jdk;
         this.names = names;
@@ -43,15 +48,27 @@ final class PeerTrust extends X509ExtendedTrustManager {
         members = hosts;
     }
 
+    /** Has an effect only if the rules check callers, and leave the called servers unchecked. */
+    void acceptNames(MemberNames shown, X509Certificate own) {
+        if (names.callers() && !names.called()) {
+            known = new Known(shown, own);
+        }
+    }
+
     private void checkCaller(X509Certificate certificate, String address)
             throws CertificateException {
+        Known now = known;
         if (CertificateNames.has(certificate, address)
+                || (now != null && now.members.has(certificate, now.own))
                 || Stream.concat(names.hosts().stream(), members.stream())
                         .anyMatch(host -> CertificateNames.has(certificate, host))) {
             return;
         }
         String host = hostOf(address);
         if (host.equals(address) || !CertificateNames.has(certificate, host)) {
+            if (now != null) {
+                now.members.noteUnknownCaller();
+            }
             throw new WrongNameException(
                     host.equals(address) ? address : address + " (" + host + ")");
         }
@@ -79,13 +96,20 @@ final class PeerTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         try {
             jdk.checkServerTrusted(chain, authType, engine);
-            if (names.called()
-                    && !CertificateNames.hasHostOrAddress(chain[0], engine.getPeerHost())) {
+            if (!acceptsCalled(chain[0], engine.getPeerHost(), engine.getPeerPort())) {
                 throw new WrongNameException(engine.getPeerHost());
             }
         } catch (CertificateException e) {
             throw new RefusedCertificateException(chain[0], e);
         }
+    }
+
+    private boolean acceptsCalled(X509Certificate certificate, String host, int port)
+            throws CertificateException {
+        Known now = known;
+        return now == null
+                ? !names.called() || CertificateNames.hasHostOrAddress(certificate, host)
+                : now.members.accept(certificate, host, port);
     }
 
     @Override

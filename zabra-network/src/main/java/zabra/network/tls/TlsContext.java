@@ -336,6 +336,13 @@ public final class TlsContext {
         return this;
     }
 
+    /** Uses and fills these names, where the {@link NameRules} allow that. */
+    public TlsContext acceptNames(MemberNames shown) {
+        incoming.trust.acceptNames(shown, callerCertificate());
+        outgoing.trust.acceptNames(shown, callerCertificate());
+        return this;
+    }
+
     /** The keys of the authorities whose callers are accepted. */
     public Set<PublicKey> authorities() {
         return authorities;

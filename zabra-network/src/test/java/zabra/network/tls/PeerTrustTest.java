@@ -1,5 +1,6 @@
 package zabra.network.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,26 @@ class PeerTrustTest {
         assertThatThrownBy(() -> check(elsewhere, "127.0.0.1"))
                 .isInstanceOf(CertificateException.class)
                 .hasRootCauseMessage("127.0.0.1 (localhost)");
+    }
+
+    @Test
+    void aMemberThatHasShownItsHostNameMustKeepIt() throws Exception {
+        MemberNames members = new MemberNames();
+        X509Certificate wrong = signed(named("alice"));
+        X509Certificate right = signed(named("zk").addSanIpAddress("127.0.0.1"));
+        assertThat(members.accept(wrong, "127.0.0.1", 1)).isTrue();
+        assertThat(members.has(signed(named("alice")), right)).isTrue();
+        assertThat(members.accept(right, "127.0.0.1", 1)).isTrue();
+        assertThat(members.accept(wrong, "127.0.0.1", 1)).isFalse();
+        assertThat(members.has(wrong, right)).isFalse();
+    }
+
+    @Test
+    void aCallerNeedsAllNamesOfAMember() throws Exception {
+        X509Certificate own = signed(named("all").addSanUriName("spiffe://site/zk"));
+        X509Certificate other = signed(named("all").addSanUriName("spiffe://site/application"));
+        assertThat(new MemberNames().has(own, own)).isTrue();
+        assertThat(new MemberNames().has(other, own)).isFalse();
     }
 
     private static void check(X509Certificate certificate, String address) throws Exception {

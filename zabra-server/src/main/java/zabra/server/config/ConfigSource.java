@@ -135,10 +135,6 @@ public final class ConfigSource {
         return reading.warnings().keySet().stream().filter(Danger::begins).toList();
     }
 
-    boolean hasWarning(ConfigWarning.Kind kind) {
-        return reading.warnings().values().stream().anyMatch(warning -> warning.kind() == kind);
-    }
-
     /** False for a pipe. */
     public boolean isRepeatable() {
         return repeatable;

@@ -17,8 +17,6 @@ record ConfigWarning(Kind kind, String subject) {
         OTHER_VALUE,
         UNMATCHED_IDENTITY,
         UNSAFE,
-        /** TLS between servers checks no host names, although no key asks for that. */
-        UNCHECKED_HOST_NAMES,
         MEMBERS
     }
 }

@@ -51,9 +51,11 @@ public record LoadedConfig(
         return config.withFile(file).withMonitor(config.monitor().withSource(source));
     }
 
-    /** Whether TLS between servers checks no host names, although no key has switched that off. */
+    /**
+     * Always false, because a server checks names unless a key switches that off. The method stays
+     * because it is released API.
+     */
     public boolean skipsHostNamesByDefault() {
-        return source.filter(read -> read.hasWarning(ConfigWarning.Kind.UNCHECKED_HOST_NAMES))
-                .isPresent();
+        return false;
     }
 }

@@ -241,25 +241,15 @@ final class TlsAssembly {
     }
 
     /**
-     * ZooKeeper 3.9.0 to 3.9.5 does not check the names of servers in FIPS mode, its default. An
-     * ensemble with ZooKeeper's key stores may depend on that, so it gets the check only if it asks
-     * for it. With Zabra's own keys the check is the default.
+     * ZooKeeper 3.9.0 to 3.9.5 does not check the names of servers in FIPS mode, its default. So a
+     * member with ZooKeeper's key stores may have a wrong name, unless a key demands the right one.
      */
     private NameRules serverNames(TlsKeySet keys, Membership membership) {
-        boolean zookeepers = settings.has(keys.keys.location());
-        boolean fips = !settings.has(TlsKeys.FIPS_MODE) || settings.get(TlsKeys.FIPS_MODE);
-        if (zookeepers && fips && !settings.has(keys.names)) {
-            settings.warn(
-                    ConfigWarning.Kind.UNCHECKED_HOST_NAMES,
-                    keys.names.names().key(),
-                    "The host names of other servers are not checked, so every trusted certificate"
-                            + " can join the ensemble; set ssl.quorum.hostnameVerification=true, or"
-                            + " false to accept that");
-            return NameRules.UNCHECKED;
-        }
         if (!settings.get(keys.names)) {
             return NameRules.UNCHECKED;
         }
+        boolean zookeepers = settings.has(keys.keys.location());
+        boolean fips = !settings.has(TlsKeys.FIPS_MODE) || settings.get(TlsKeys.FIPS_MODE);
         return new NameRules(
                 settings.get(keys.callerNames),
                 settings.get(keys.reverseLookup),
@@ -268,7 +258,7 @@ final class TlsAssembly {
                         .map(Member.Endpoint::host)
                         .distinct()
                         .toList(),
-                true);
+                !zookeepers || !fips || settings.has(keys.names));
     }
 
     /** The TLS options of {@code metricsProvider.httpsPort}. */

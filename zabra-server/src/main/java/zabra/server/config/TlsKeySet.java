@@ -142,9 +142,9 @@ final class TlsKeySet {
                 .means(
                         quorum
                                 ? "a server's certificate must have its host name. With"
-                                        + " `ssl.quorum.keyStore.location` this is [only"
-                                        + " checked](tls.md#host-names-between-servers)"
-                                        + " if you set this key, or `fips-mode=false`"
+                                        + " `ssl.quorum.keyStore.location`, a member [may have"
+                                        + " another name](tls.md#host-names-between-servers)"
+                                        + " unless you set this key, or `fips-mode=false`"
                                 : "false: also switches `ssl.clientHostnameVerification`" + " off");
     }
 

@@ -137,8 +137,8 @@ final class TlsKeys {
                     .with(PROTECTS)
                     .provedBy(MEMBERS)
                     .means(
-                            "`false`, if it is set: servers' names are checked. `true`: servers may"
-                                    + " not use passwords");
+                            "`false`, if it is set: each server needs its host name in its"
+                                    + " certificate. `true`: servers may not use passwords");
 
     private TlsKeys() {}
 }

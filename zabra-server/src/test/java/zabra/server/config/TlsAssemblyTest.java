@@ -131,9 +131,10 @@ final class TlsAssemblyTest {
             "ssl.quorum.keyStore.location=/k.pem",
             "ssl.quorum.trustStore.location=/t.pem"
         };
-        assertThat(between(member(lines)).options().names()).isEqualTo(NameRules.UNCHECKED);
-        assertThat(between(member(with(lines, "fips-mode=true"))).options().names())
-                .isEqualTo(NameRules.UNCHECKED);
+        for (String fips : List.of("", "fips-mode=true")) {
+            assertThat(between(member(with(lines, fips))).options().names())
+                    .isEqualTo(new NameRules(true, true, List.of("zk1", "zk2", "zk3"), false));
+        }
         NameRules checked = between(member(with(lines, "fips-mode=false"))).options().names();
         assertThat(checked.callers()).isTrue();
         assertThat(checked.called()).isTrue();

@@ -10,8 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import zabra.admin.findings.FindingKind;
+import zabra.network.quorum.QuorumTlsOptions;
 import zabra.network.tls.Certificates;
+import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsException;
+import zabra.network.tls.TlsOptions;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ConfigRisk;
@@ -104,12 +107,22 @@ final class ConfigCheck {
             for (String block : Certificates.ignoredBlocks(config.tlsPorts())) {
                 report.add(FindingKind.CERTIFICATE_IGNORED.found(block + "."));
             }
-            for (String fault : ConfigSummary.faults(config)) {
-                report.add(FindingKind.CERTIFICATE_REFUSED.found(fault));
+            Optional<QuorumTlsOptions> tls = config.ensemble().flatMap(own -> own.ports().tls());
+            if (tls.isPresent()) {
+                memberCertificate(tls.get().options(), config.ensemble().orElseThrow().ownHosts());
             }
         } catch (TlsException e) {
             report.add(FindingKind.CERTIFICATE_UNREADABLE.found(e.getMessage()));
         }
+    }
+
+    private void memberCertificate(TlsOptions options, List<String> hosts) throws TlsException {
+        TlsContext context = TlsContext.read(options);
+        FindingKind wrongName =
+                options.names().called() ? FindingKind.CONFIG_HOST_NAMES : FindingKind.CONFIG_NOTE;
+        context.nameFaults(hosts).forEach(fault -> report.add(wrongName.found(fault)));
+        context.trustFault()
+                .ifPresent(fault -> report.add(FindingKind.CERTIFICATE_REFUSED.found(fault)));
     }
 
     private void validity(X509Certificate certificate, String described) {

@@ -140,7 +140,6 @@ public final class Preflight {
                                         connector,
                                         LocalTarget.ifRunning(own)));
             }
-            HostNameCheck.check(loaded.get(), servers.zooKeeperVersions(), report.about(file));
             monitors.checkVersions(servers.zooKeeperVersions());
             servers.progress(report);
             if (servers.isMigrated() && zooKeeper.isEmpty()) {

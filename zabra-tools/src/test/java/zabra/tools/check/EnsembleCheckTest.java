@@ -6,10 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +16,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.admin.verdict.Assessment;
 import zabra.client.ConnectString;
-import zabra.fixtures.OwnPorts;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Endpoints;
@@ -260,69 +255,6 @@ class EnsembleCheckTest {
         assertThat(check()).isZero();
         assertThat(json.split("zookeeper-faults", -1)).hasSize(warns ? 2 : 1);
         assertThat(json.contains("pause the writes")).isEqualTo(staysOut);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "3.7.2, '', true, true",
-        "3.8.6, '', true, true",
-        "3.9.5, '', true, false",
-        "3.9.6, '', true, true",
-        "3.9.10, '', true, true",
-        "3.10.0, fips-mode=true, true, true",
-        "3.9.7-zabra-1, '', true, false",
-        "3.9.7, fips-mode=false, false, false",
-        "3.9.7, ssl.quorum.hostnameVerification=true, false, false",
-        "3.9.7, ssl.quorum.hostnameVerification=false, false, false"
-    })
-    void losingTheCheckOfHostNamesBlocks(
-            String version, String line, boolean warns, boolean objects, @TempDir Path directory)
-            throws IOException {
-        List<String> lines =
-                new ArrayList<>(
-                        List.of(
-                                "dataDir=" + directory,
-                                "initLimit=10",
-                                "syncLimit=5",
-                                "sslQuorum=true",
-                                "ssl.quorum.keyStore.location=k.pem",
-                                line));
-        List<Integer> ports = OwnPorts.next(6);
-        servers.forEach((sid, server) ->
-                lines.add(
-                        "server.%d=127.0.0.1:%d:%d;%s"
-                                .formatted(
-                                        sid,
-                                        ports.get(sid - 1),
-                                        ports.get(sid + 2),
-                                        server.address())));
-        servers.get(1).is(1, version, "follower", 0x100000005L);
-        Files.writeString(directory.resolve("myid"), "1");
-
-        print(
-                preflight()
-                        .checkConfig(
-                                Files.write(directory.resolve("zoo.cfg"), lines),
-                                List.of(),
-                                false,
-                                new ServerLog(
-                                        Path.of("logs"),
-                                        "zabra.log",
-                                        true,
-                                        Optional.empty(),
-                                        List.of())));
-
-        String said = out.toString();
-        assertThat(said.contains("host names of other servers are not checked"))
-                .as(said)
-                .isEqualTo(warns);
-        assertThat(
-                        said.contains(
-                                "BLOCKING  ZooKeeper "
-                                        + version.replaceFirst("-.*", "")
-                                        + " checks"))
-                .as(said)
-                .isEqualTo(objects);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static zabra.interop.server.ServerKind.REFERENCE;
 import static zabra.interop.server.ServerKind.ZABRA;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,36 @@ final class EncryptedEnsembleTest {
             ensemble.awaitAll();
             load.awaitProgress(ensemble.members(), 20, "our time");
             load.check();
+        }
+    }
+
+    /** An ensemble of ZooKeeper 3.9 may have such certificates. Zabra gets no key about names. */
+    @Test
+    void serversOfBothKindsJoinWithWrongNames() throws Exception {
+        Authority authority = new Authority(directory, "authority");
+        ServerOptions options =
+                Ensemble.quick()
+                        .with(SPEAK, "true")
+                        .with("ssl.quorum.trustStore.location", authority.trustStore().toString());
+        List<ServerOptions> each = new ArrayList<>();
+        for (int sid = 1; sid <= 3; sid++) {
+            Path keys = authority.write(sid + ".pem", authority.issueWithoutHost("CN=zk" + sid));
+            each.add(options.with("ssl.quorum.keyStore.location", keys.toString()));
+        }
+        ServerOptions unchecked = each.get(2).with("ssl.quorum.hostnameVerification", "false");
+        try (Ensemble ensemble = Ensemble.startDirect(directory, MIXED, unchecked)) {
+            for (int sid = 1; sid <= 2; sid++) {
+                Member member = ensemble.member(sid);
+                member.stop();
+                ensemble.configure(member, each.get(sid - 1));
+                ensemble.start(member);
+                ensemble.awaitAll();
+            }
+            ensemble.makeLeader(ensemble.member(3));
+            ensemble.member(3).stop();
+            assertThat(ensemble.leader().kind()).isEqualTo(ZABRA);
+            ensemble.start(ensemble.member(3));
+            ensemble.awaitAll();
         }
     }
 

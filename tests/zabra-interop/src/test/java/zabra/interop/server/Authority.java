@@ -53,6 +53,11 @@ public final class Authority {
                 .buildIssuedBy(root);
     }
 
+    /** For no machine. */
+    public X509Bundle issueWithoutHost(String subject) throws Exception {
+        return new CertificateBuilder().ecp256().subject(subject).buildIssuedBy(root);
+    }
+
     /** Writes a key store that replaces the one of this name at once, as good tools do. */
     public Path write(String name, X509Bundle bundle) throws IOException {
         Path next = directory.resolve(name + ".next");
