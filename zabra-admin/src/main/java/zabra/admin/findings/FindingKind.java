@@ -732,10 +732,10 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.UNKNOWN,
             StopRule.UNKNOWN,
-            "the file names an authentication provider that Zabra lacks",
+            "a flag of the running ZooKeeper names an authentication provider that Zabra lacks",
             "If this class restricts digest, ip, sasl or x509, unauthorized clients get in although"
                 + " your clients work. Protect the znodes with ACLs, and move the clients of any"
-                + " other scheme to these. Then remove the line."),
+                + " other scheme to these. Then remove the flag."),
     CONFIG_OBSERVER_MASTERS(
             "config-observer-masters",
             Scope.CHECK,
@@ -758,9 +758,9 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.UNKNOWN,
             StopRule.UNKNOWN,
-            "a class supplies the certificates",
+            "a flag of the running ZooKeeper names a class that supplies the certificates",
             "Zabra admits every certificate that its trust store allows. Make sure that the stores"
-                + " have only the certificates that this class supplied, then remove the line."),
+                + " have only the certificates that this class supplied, then remove the flag."),
     CONFIG_AUDIT_CLASS(
             "config-audit-class",
             Scope.CHECK,

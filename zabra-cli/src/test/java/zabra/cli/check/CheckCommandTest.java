@@ -263,12 +263,11 @@ class CheckCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "authProvider.1=example.Token, config-auth-provider",
         "observerMasterPort=2191, config-observer-masters",
         "oraclePath=/oracle, config-oracle",
         "audit.impl.class=example.Sink, config-audit-class",
         "kinit=/usr/bin/kinit, config-kinit",
-        "sessionRequireClientSASLAuth=ture, config-misspelt-protection"
+        "audit.enable=ture, config-misspelt-protection"
     })
     void whatMayLockOthersOutIsUnknownUntilItIsAccepted(String line, String id) throws IOException {
         Path file = config("dataDir=" + directory, line);
@@ -276,6 +275,16 @@ class CheckCommandTest {
         assertThat(out.toString())
                 .contains("\"free\":false", "\"severity\":\"unknown\",\"id\":\"" + id);
         assertThat(check("--offline", "--accept=" + id, file)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"authProvider.1=example.Token", "sessionRequireClientSASLAuth=ture"})
+    void aProtectionThatCannotApplyBlocksAndHidesNothingElse(String line) throws IOException {
+        assertThat(check("--offline", config("dataDir=" + directory.resolve("new"), line))).isOne();
+        assertThat(out.toString())
+                .contains("BLOCKING  line 2: " + line, "There is no data yet")
+                .doesNotContain("UNKNOWN")
+                .endsWith("1 blocking problem.\n");
     }
 
     @Test

@@ -70,7 +70,8 @@ final class BasicKeys {
                     .showsDefault("not set")
                     .provedBy(START)
                     .means(
-                            "true: every unknown key stops the start; false: none does, see"
+                            "true: every unknown key stops the start; false: only a misspelt switch"
+                                    + " that keeps clients out does, see"
                                     + " [above](#coming-from-zookeeper)");
 
     static final Applied<Boolean> WATCH =

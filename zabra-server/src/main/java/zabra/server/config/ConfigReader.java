@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import zabra.consensus.quorum.Member;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Idle;
@@ -34,24 +35,32 @@ public final class ConfigReader {
     private static final Set<String> FOR_LOGBACK =
             Set.of("zookeeper.log.dir", "zookeeper.log.file");
 
+    private static final String MISSPELT = "It looks like a misspelt security setting";
+
     private final Map<String, String> environment;
     private final Properties properties;
-    private final boolean strict;
+    private final Mode mode;
 
-    private ConfigReader(Map<String, String> environment, Properties properties, boolean strict) {
-        this.strict = strict;
+    private enum Mode {
+        USUAL,
+        STRICT,
+        FOR_REPORT
+    }
+
+    private ConfigReader(Map<String, String> environment, Properties properties, Mode mode) {
+        this.mode = mode;
         this.environment = environment;
         this.properties = properties;
     }
 
     /** Reads with the environment and the system properties of this process. */
     public static ConfigReader ofThisProcess() {
-        return new ConfigReader(System.getenv(), System.getProperties(), false);
+        return new ConfigReader(System.getenv(), System.getProperties(), Mode.USUAL);
     }
 
     /** Reads with the given ones instead. */
     public static ConfigReader of(Map<String, String> environment, Properties properties) {
-        return new ConfigReader(Map.copyOf(environment), properties, false);
+        return new ConfigReader(Map.copyOf(environment), properties, Mode.USUAL);
     }
 
     /** A reader that is as strict as this one, for another process. */
@@ -59,7 +68,7 @@ public final class ConfigReader {
         Map<String, String> all = new HashMap<>(environment);
         all.keySet().removeIf(ConfigReader::setsKey);
         all.putAll(variables);
-        return new ConfigReader(all, others, strict);
+        return new ConfigReader(all, others, mode);
     }
 
     /** Whether an environment variable with this name sets a key. */
@@ -69,7 +78,15 @@ public final class ConfigReader {
 
     /** A reader that refuses every unknown key, unless {@code config.strict} is false. */
     public ConfigReader strict() {
-        return new ConfigReader(environment, properties, true);
+        return new ConfigReader(environment, properties, Mode.STRICT);
+    }
+
+    /**
+     * A reader that lists a protection that cannot apply in {@link LoadedConfig#risks}, instead of
+     * refusing it. Start no server with its result.
+     */
+    public ConfigReader forReport() {
+        return new ConfigReader(environment, properties, Mode.FOR_REPORT);
     }
 
     /**
@@ -85,7 +102,12 @@ public final class ConfigReader {
         gather(file, overrides, settings, families);
         ServerConfig config = new ConfigAssembly(settings, families).assemble();
         announce(settings);
-        settings.dropDangers(line -> ProtectionKeys.isInForce(line, settings, config.auth()));
+        Predicate<RawSetting> inForce =
+                line -> ProtectionKeys.isInForce(line, settings, config.auth());
+        settings.dropDangers(inForce);
+        if (mode != Mode.FOR_REPORT) {
+            settings.refuseUnapplied(inForce);
+        }
         refuseProblems(file, settings);
         if (config.ensemble().isEmpty()) {
             checkAlone(file, config.dirs(), settings);
@@ -105,7 +127,7 @@ public final class ConfigReader {
 
     /** The process may change its properties later. */
     private ConfigReader frozen() {
-        return new ConfigReader(environment, (Properties) properties.clone(), strict);
+        return new ConfigReader(environment, (Properties) properties.clone(), mode);
     }
 
     /**
@@ -308,8 +330,10 @@ public final class ConfigReader {
                                     + " file"));
         } else {
             String text = given.origin() + " is not a known property" + suggestion(given.name());
-            // Released versions start with such a property.
-            if (ProtectionKeys.resembles(OtherSpellings.withoutPrefix(given.name()))) {
+            if (ProtectionKeys.asksToKeepOut(given)) {
+                settings.warnOfUnapplied(
+                        ConfigRisk.MISSPELT_PROTECTION, given, withAdvice(text, MISSPELT));
+            } else if (ProtectionKeys.resembles(OtherSpellings.withoutPrefix(given.name()))) {
                 settings.warnOfRisk(
                         ConfigRisk.MISSPELT_PROTECTION,
                         given.name(),
@@ -376,12 +400,15 @@ public final class ConfigReader {
 
     private void reportUnknown(RawSetting line, String text, String hint, Settings settings) {
         boolean protects = ProtectionKeys.resembles(line.name());
-        String advice =
-                protects
-                        ? "It looks like a misspelt security setting: correct or remove it"
-                        : "It has no effect: correct or remove it";
-        settings.refuseIfStrict(
-                line, text + (text.endsWith("?") ? " " : ". ") + advice + hint, strict || protects);
+        String message = withAdvice(text, protects ? MISSPELT : "It has no effect") + hint;
+        settings.refuseIfStrict(line, message, mode == Mode.STRICT || protects);
+        if (ProtectionKeys.asksToKeepOut(line)) {
+            settings.noteUnapplied(line, message);
+        }
+    }
+
+    private static String withAdvice(String text, String reason) {
+        return text + (text.endsWith("?") ? " " : ". ") + reason + ": correct or remove it";
     }
 
     private static String unknownVariable(String variable) {
@@ -409,15 +436,7 @@ public final class ConfigReader {
                 case Applied<?> _ -> {}
                 case Idle idle -> {
                     if (!idle.quiet().contains(given.value().toLowerCase(Locale.ROOT))) {
-                        String text =
-                                settings.withDanger(
-                                        IgnoredKeys.danger(idle),
-                                        given,
-                                        given.place() + " has no effect: " + idle.why());
-                        IgnoredKeys.risk(idle)
-                                .ifPresentOrElse(
-                                        risk -> settings.warnOfRisk(risk, given.setting(), text),
-                                        () -> settings.warn(NO_EFFECT, given.setting(), text));
+                        announce(idle, given, settings);
                     }
                 }
                 case Refused refused -> {
@@ -427,5 +446,18 @@ public final class ConfigReader {
                 }
             }
         }
+    }
+
+    private static void announce(Idle idle, RawSetting given, Settings settings) {
+        String text = given.place() + " has no effect: " + idle.why();
+        Optional<ConfigRisk> risk = IgnoredKeys.risk(idle);
+        if (risk.equals(Optional.of(ConfigRisk.TLS_SUPPLIER)) && !given.value().isEmpty()) {
+            settings.warnOfUnapplied(risk.get(), given, text + ", then remove this setting");
+            return;
+        }
+        String warning = settings.withDanger(IgnoredKeys.danger(idle), given, text);
+        risk.ifPresentOrElse(
+                known -> settings.warnOfRisk(known, given.setting(), warning),
+                () -> settings.warn(NO_EFFECT, given.setting(), warning));
     }
 }

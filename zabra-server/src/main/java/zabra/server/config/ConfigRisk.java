@@ -1,8 +1,8 @@
 package zabra.server.config;
 
 /**
- * A setting with which the server starts, but which may lock out clients or other servers, let
- * strangers in, or lose audit records.
+ * A setting that may lock out clients or other servers, let strangers in, or lose audit records. A
+ * server starts with it, unless only {@link ConfigReader#forReport} accepts it.
  */
 public enum ConfigRisk {
     AUTH_PROVIDER,

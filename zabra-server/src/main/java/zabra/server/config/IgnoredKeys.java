@@ -162,10 +162,7 @@ final class IgnoredKeys {
     /** The other keys tune a server, configure its own log, or lock clients or servers out. */
     static Danger danger(Idle key) {
         return switch (key.names().key()) {
-            case "ssl.context.supplier.class",
-                    "ssl.quorum.context.supplier.class",
-                    "requireClientAuthScheme" ->
-                    Danger.MORE_CLIENTS;
+            case "requireClientAuthScheme" -> Danger.MORE_CLIENTS;
             case "audit.impl.class",
                     "audit.logger",
                     "auditlog.file",

@@ -142,17 +142,7 @@ final class IndexedKeys {
     private void provider(RawSetting given) {
         String scheme = PROVIDERS.get(simpleName(given.value()));
         switch (scheme) {
-            case null ->
-                    settings.warnOfRisk(
-                            ConfigRisk.AUTH_PROVIDER,
-                            given.setting(),
-                            Danger.MORE_CLIENTS.before(given.place())
-                                    + "="
-                                    + given.shown()
-                                    + " is ignored, so Zabra admits logins that this class has"
-                                    + " refused, and refuses logins that only this class knows. The"
-                                    + " supported classes are "
-                                    + String.join(", ", new TreeMap<>(PROVIDERS).keySet()));
+            case null -> unknownProvider(given);
             case "ensemble" -> ensembleScheme = true;
             case "key" -> keyScheme = true;
             case "sasl" -> saslScheme = true;
@@ -162,6 +152,23 @@ final class IndexedKeys {
             }
             default -> throw new IllegalStateException("scheme " + scheme);
         }
+    }
+
+    private void unknownProvider(RawSetting given) {
+        if (given.value().isEmpty()) {
+            settings.warn(NO_EFFECT, given.setting(), given.place() + " names no class");
+            return;
+        }
+        settings.warnOfUnapplied(
+                ConfigRisk.AUTH_PROVIDER,
+                given,
+                given.place()
+                        + "="
+                        + given.shown()
+                        + ": Zabra cannot load this class, and would admit logins that the class"
+                        + " refuses. Protect the znodes with the supported classes, then remove"
+                        + " this setting. They are "
+                        + String.join(", ", new TreeMap<>(PROVIDERS).keySet()));
     }
 
     private static String simpleName(String className) {

@@ -10,6 +10,23 @@ import zabra.server.config.ConfigKey.Trait;
 
 /** Recognizes misspelt keys that protect a server. Ignoring one could leave the server open. */
 final class ProtectionKeys {
+    /** The protecting switches with which false lets nobody in who true would keep out. */
+    private static final Set<ConfigKey> SAFE_IF_FALSE =
+            Set.of(
+                    AccessKeys.DIGEST_SCHEME,
+                    AccessKeys.LOCAL_ACCESS,
+                    MonitorKeys.ADMIN_ENABLED,
+                    MonitorKeys.ADMIN_SNAPSHOTS,
+                    MonitorKeys.ADMIN_RESTORES,
+                    MonitorKeys.AUDIT,
+                    TlsKeys.BORING_SSL,
+                    TlsKeys.FIPS_MODE,
+                    TlsKeys.OF_CLIENTS.reverseLookup,
+                    TlsKeys.OF_SERVERS.reverseLookup);
+
+    private static final String MEANS_FALSE = "(?i)no|off|0|\"?false\\b.*";
+    private static final String MEANS_TRUE = "(?i)yes|on|1|\"?true\\b.*";
+
     private ProtectionKeys() {}
 
     /** Whether the name differs from such a key only in case, punctuation and a few letters. */
@@ -44,8 +61,8 @@ final class ProtectionKeys {
             // Every client has an identity of the scheme ip.
             return auth.enforceEnabled() && !auth.enforceSchemes().contains("ip");
         }
-        if (!(resembled(name).map(KeyCatalog::named).orElse(null)
-                instanceof ConfigKey.Applied<?> key)) {
+        ConfigKey.Applied<?> key = resembledKey(line).orElse(null);
+        if (key == null) {
             return false;
         }
         return settings.hasValue(key, line.value())
@@ -63,11 +80,40 @@ final class ProtectionKeys {
         return Stream.of(key, key.replaceFirst("^(session|quorum\\.)", ""));
     }
 
-    /** Whether this invalid value switches a protection off, although it may not mean that. */
+    /** Whether this invalid value of a protecting switch may not mean false. */
     static boolean isMisspeltSwitch(ConfigKey.Applied<?> key, String value) {
-        return key.fallback() instanceof Boolean
-                && key.has(Trait.PROTECTS)
-                && !value.matches("(?i)(no|off|0|false\\b.*)?");
+        return isSwitch(key) && !value.isEmpty() && !value.matches(MEANS_FALSE);
+    }
+
+    /** Whether the substitute for an invalid value lets in clients that the value may keep out. */
+    static boolean opens(ConfigKey.Applied<?> key, String value, Object substitute) {
+        if (!isSwitch(key) || !substitute.equals(SAFE_IF_FALSE.contains(key))) {
+            return false;
+        }
+        return value.isEmpty()
+                ? !substitute.equals(key.fallback())
+                : !value.matches(substitute.equals(true) ? MEANS_TRUE : MEANS_FALSE);
+    }
+
+    /** Whether this line with an unknown name seems to turn on a switch that keeps clients out. */
+    static boolean asksToKeepOut(RawSetting line) {
+        return line.value().matches(MEANS_TRUE)
+                && resembledKey(line)
+                        .filter(key -> isSwitch(key) && !SAFE_IF_FALSE.contains(key))
+                        .isPresent();
+    }
+
+    private static Optional<ConfigKey.Applied<?>> resembledKey(RawSetting line) {
+        return resembled(OtherSpellings.withoutPrefix(line.name()))
+                                .map(KeyCatalog::named)
+                                .orElse(null)
+                        instanceof ConfigKey.Applied<?> key
+                ? Optional.of(key)
+                : Optional.empty();
+    }
+
+    private static boolean isSwitch(ConfigKey.Applied<?> key) {
+        return key.fallback() instanceof Boolean && key.has(Trait.PROTECTS);
     }
 
     private static String letters(String name) {

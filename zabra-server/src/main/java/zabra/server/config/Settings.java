@@ -30,6 +30,9 @@ final class Settings {
     /** Maps each warning that names a danger to the ignored line that causes the warning. */
     private final Map<String, RawSetting> endangering = new LinkedHashMap<>();
 
+    /** Maps the message for each protection that cannot apply to the line that asks for it. */
+    private final Map<String, RawSetting> unapplied = new LinkedHashMap<>();
+
     private boolean refusedByStrictness;
     private ConfigException.Kind problemKind = ConfigException.Kind.SETTING;
 
@@ -172,6 +175,27 @@ final class Settings {
         rename(risks, calm);
     }
 
+    /** Remembers a line that asks for a protection, and cannot apply. */
+    void noteUnapplied(RawSetting line, String text) {
+        unapplied.put(text, line);
+    }
+
+    /** The same, with a warning for the readers that do not refuse the line. */
+    void warnOfUnapplied(ConfigRisk risk, RawSetting line, String text) {
+        noteUnapplied(line, text);
+        warnOfRisk(risk, line.setting(), withDanger(Danger.MORE_CLIENTS, line, text));
+    }
+
+    /** Reports those lines as errors, whatever {@code config.strict} is. Call it last. */
+    void refuseUnapplied(Predicate<RawSetting> harmless) {
+        unapplied.forEach((text, line) -> {
+            if (!harmless.test(line)) {
+                problem(text);
+                refusedByStrictness = false;
+            }
+        });
+    }
+
     private static <V> void rename(Map<String, V> byText, UnaryOperator<String> change) {
         Map<String, V> old = new LinkedHashMap<>(byText);
         byText.clear();
@@ -248,7 +272,18 @@ final class Settings {
         }
         if (otherwise != null && otherwise.text().test(value.value())) {
             String text = say(key, otherwise.effect() + ", as in ZooKeeper" + expected);
-            if (ProtectionKeys.isMisspeltSwitch(key, value.value())) {
+            if (ProtectionKeys.opens(key, value.value(), otherwise.value())) {
+                warnOfUnapplied(
+                        ConfigRisk.MISSPELT_PROTECTION,
+                        value,
+                        say(
+                                key,
+                                "this value would count as "
+                                        + otherwise.value()
+                                        + ", and let more clients in"
+                                        + expected
+                                        + value.hint()));
+            } else if (ProtectionKeys.isMisspeltSwitch(key, value.value())) {
                 warnOfRisk(
                         ConfigRisk.MISSPELT_PROTECTION,
                         value.setting(),

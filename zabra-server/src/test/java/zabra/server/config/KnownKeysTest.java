@@ -50,6 +50,8 @@ class KnownKeysTest {
             String key = known.names().key();
             switch (known) {
                 case Applied<?> _ -> {}
+                case Idle _ when key.endsWith(".supplier.class") ->
+                        assertThat(reading(key + "=7").problems()).hasSize(1);
                 case Idle idle -> {
                     assertThat(reading(key + "=7").warnings())
                             .containsExactly(
@@ -146,18 +148,18 @@ class KnownKeysTest {
     }
 
     @Test
-    void classesOfTheReferenceThatAreNotHereAreWarnedOf() {
+    void anUnknownProviderIsRefusedWithTheKnownOnes() {
         String auth = "org.apache.zookeeper.server.auth.";
         assertThat(
                         reading(
                                         "authProvider.1=" + auth + "SASLAuthenticationProvider",
                                         "authProvider.2=com.example.Mine")
-                                .warnings())
+                                .problems())
                 .containsExactly(
-                        "More clients may get in. zoo.cfg:4: authProvider.2=com.example.Mine is"
-                            + " ignored, so Zabra admits logins that this class has refused, and"
-                            + " refuses logins that only this class knows. The supported classes"
-                            + " are DigestAuthenticationProvider, EnsembleAuthenticationProvider,"
+                        "zoo.cfg:4: authProvider.2=com.example.Mine: Zabra cannot load this class,"
+                            + " and would admit logins that the class refuses. Protect the znodes"
+                            + " with the supported classes, then remove this setting. They are"
+                            + " DigestAuthenticationProvider, EnsembleAuthenticationProvider,"
                             + " IPAuthenticationProvider, KeyAuthenticationProvider,"
                             + " SASLAuthenticationProvider, X509AuthenticationProvider");
     }

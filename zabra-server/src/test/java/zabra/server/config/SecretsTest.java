@@ -27,8 +27,7 @@ class SecretsTest {
                 "dataLogDir=/a\\\\\nssl.keyStore.password=s3cr3t",
                 "dataLogDir=/a\\\nssl.keyStore.password = a s3cr3t",
                 "dataLogDir=/a # password: s3cr3t",
-                "snapCount=5 ssl.keyStore.password=s3cr3t",
-                "authProvider.1=A ssl.keyStore.password=s3cr3t"
+                "snapCount=5 ssl.keyStore.password=s3cr3t"
             })
     void noPasswordOfTheFileIsShown(String lines) {
         LoadedConfig loaded = new ReadConfig(directory).lines(lines, "maxClientCnxns=7").loaded();
@@ -45,6 +44,17 @@ class SecretsTest {
                 ssl.keyStore.passwordPath=/run/password
                 """;
         assertThat(new ReadConfig(directory).lines(text).loaded().file()).endsWith(text);
+    }
+
+    @Test
+    void anUnknownProviderShowsNoPassword() {
+        assertThat(
+                        new ReadConfig(directory)
+                                .lines("authProvider.1=A ssl.keyStore.password=s3cr3t")
+                                .problems()
+                                .toString())
+                .contains("authProvider.1")
+                .doesNotContain("s3cr3t");
     }
 
     @Test

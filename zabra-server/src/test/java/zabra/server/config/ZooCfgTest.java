@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,7 +61,7 @@ class ZooCfgTest {
                 reading(
                         "enforceQuota=yes",
                         "DigestAuthenticationProvider.enabled=on",
-                        "enforce.auth.enabled=1",
+                        "enforce.auth.enabled=0",
                         "snapshot.trust.empty=yes",
                         "db.autocreate=yes",
                         "extendedTypesEnabled=TRUE");
@@ -266,7 +265,14 @@ class ZooCfgTest {
     void aMisspeltProtectionStopsTheStart(String key) {
         assertThat(reading(key + "=true").problems().getFirst())
                 .contains("misspelt security setting");
-        assertThat(reading(key + "=true", "config.strict=false").warnings()).hasSize(1);
+    }
+
+    @Test
+    void withoutStrictnessOnlyAMisspeltSwitchThatLetsClientsInStopsTheStart() {
+        String tolerant = "config.strict=false";
+        assertThat(reading("sslquorum=true", tolerant).problems()).hasSize(1);
+        assertThat(reading("sslquorum=false", tolerant).warnings()).hasSize(1);
+        assertThat(reading("tls.certficate=c.pem", tolerant).warnings()).hasSize(1);
     }
 
     @Test
@@ -313,16 +319,64 @@ class ZooCfgTest {
                 .contains("is not a rule");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sslQuorum=ture",
+                "sslQuorum=true # since May",
+                "enforce.auth.enabled=1",
+                "sessionRequireClientSASLAuth=yes",
+                "ssl.hostnameVerification=",
+                "ssl.clientHostnameVerification=on",
+                "ssl.crl=yes",
+                "ssl.ocsp=yes",
+                "admin.forceHttps=yes",
+                "admin.enableServer=no",
+                "local.access=no",
+                "authProvider.1=com.example.Strict",
+                "ssl.context.supplier.class=com.example.Trust",
+                "ssl.quorum.context.supplier.class=com.example.Trust"
+            })
+    void aProtectionThatCannotApplyStopsTheStart(String line) {
+        assertThat(withTls(line).problems())
+                .singleElement()
+                .asString()
+                .contains(line.split("=", 2)[0]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sslQuorum=no",
+                "sslQuorum=",
+                "ssl.hostnameVerification=off",
+                "admin.enableServer=yes",
+                "admin.snapshot.enabled=yes",
+                "requireClientAuthScheme=sasl",
+                "authProvider.1="
+            })
+    void aValueThatLetsInNobodyByMistakeIsAWarning(String line) {
+        assertThat(withTls(line).warnings()).hasSize(1);
+    }
+
+    /** The drop-in images switch strictness off. */
+    private ReadConfig withTls(String line) {
+        return reading(
+                "config.strict=false",
+                "secureClientPort=2281",
+                "ssl.keyStore.location=k.pem",
+                "ssl.trustStore.location=t.pem",
+                "ssl.quorum.keyStore.location=k.pem",
+                line);
+    }
+
     @Test
-    void aMisspeltPropertyOrSwitchStillStartsButIsARisk() {
-        for (ReadConfig reading :
-                List.of(
-                        reading().property("zookeeper.enforce.auth.enable", "true"),
-                        reading("sslQuorum=yes"))) {
-            assertThat(reading.strict().loaded().risks().values())
-                    .containsExactly(ConfigRisk.MISSPELT_PROTECTION);
-        }
-        assertThat(reading("sslQuorum=no", "requireClientAuthScheme=sasl").loaded().risks())
-                .isEmpty();
+    void aMisspeltPropertyStopsTheStartIfItLetsClientsIn() {
+        assertThat(reading().property("zookeeper.enforce.auth.enable", "true").problems())
+                .singleElement()
+                .asString()
+                .contains("did you mean zookeeper.enforce.auth.enabled?");
+        assertThat(reading().property("zookeeper.ssl.keystore.location", "k").loaded().risks())
+                .containsValue(ConfigRisk.MISSPELT_PROTECTION);
     }
 }

@@ -62,7 +62,7 @@ final class ConfigCheck {
                                 e.advice() + "."));
             }
             try {
-                loaded = reader.read(file, with(TOLERANT));
+                loaded = reader.forReport().read(file, with(TOLERANT));
             } catch (ConfigException again) {
                 report.add(
                         FindingKind.CONFIG_UNREAD.found(
@@ -72,10 +72,13 @@ final class ConfigCheck {
             }
         }
         for (String warning : loaded.warnings()) {
+            if (refused.stream().anyMatch(warning::endsWith)) {
+                continue;
+            }
             ConfigRisk risk = loaded.risks().get(warning);
             if (risk != null) {
                 reportRisk(risk, inside(warning), report);
-            } else if (!refused.contains(warning)) {
+            } else {
                 report.add(FindingKind.CONFIG_NOTE.found(inside(warning)));
             }
         }

@@ -35,7 +35,7 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
         Properties flags = zooKeeper.properties();
         LoadedConfig theirs;
         try {
-            theirs = ConfigReader.of(System.getenv(), flags).read(file, overrides);
+            theirs = ConfigReader.of(System.getenv(), flags).forReport().read(file, overrides);
         } catch (ConfigException e) {
             report.add(
                     FindingKind.CONFIG_FLAGS_UNREAD.found(

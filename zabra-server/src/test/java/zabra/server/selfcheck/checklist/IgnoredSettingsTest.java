@@ -22,15 +22,9 @@ final class IgnoredSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "authProvider.1=com.example.Strict, More clients may get in",
-        "-Dzookeeper.authProvider.own=com.example.Strict, More clients may get in",
-        "ssl.context.supplier.class=com.example.Trust, More clients may get in",
-        "ssl.quorum.context.supplier.class=com.example.Trust, More clients may get in",
         "requireClientAuthScheme=sasl, More clients may get in",
         "zookeeper.sslQuorum=true, More clients may get in",
-        "enforce.auth.enabled=yes, More clients may get in",
-        "enforce.auth.enable=true, More clients may get in",
-        "-Dzookeeper.enforce.auth.enable=true, More clients may get in",
+        "ssl.truststore.location=t.pem, More clients may get in",
         "-Dzookeeper.quorum.auth.serverRequireSasl=true, More clients may get in",
         "audit.impl.class=com.example.Audit, Less may be recorded",
         "-Dzookeeper.auditlog.file=audit.log, Less may be recorded",
