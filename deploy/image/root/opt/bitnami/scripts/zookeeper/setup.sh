@@ -7,6 +7,13 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 
 # --- Who may connect -------------------------------------------------------------------------------
 
+for name in ZOO_ENABLE_AUTH ZOO_ENABLE_QUORUM_AUTH ZOO_TLS_CLIENT_ENABLE ZOO_TLS_QUORUM_ENABLE; do
+    value=${!name}
+    is_yes "$value" || [[ ${value,,} =~ ^(no|false|0|off)?$ ]] ||
+        die "$name is $value, which would leave this protection off. Set it to yes or no."
+done
+unset name value
+
 if ! is_yes "$ZOO_ENABLE_AUTH"; then
     # Bitnami's later images have another name for it.
     allow=ALLOW_ANONYMOUS_LOGIN
@@ -58,6 +65,13 @@ jaas=
 # log_in SECTION OPTIONS: one more section of the JAAS file.
 log_in() { jaas+=$(section "$1" "$2")$'\n'; }
 
+# Whether a variable or a flag has a key that decides about clients without a login.
+says_who_must_log_in() {
+    [[ -n ${ZOO_CFG_sessionRequireClientSASLAuth:-}${ZOO_CFG_enforce_auth_enabled:-} ]] ||
+        [[ -n ${ZABRA_SET_SESSIONREQUIRECLIENTSASLAUTH:-}${ZABRA_SET_ENFORCE_AUTH_ENABLED:-} ]] ||
+        [[ "$JVMFLAGS ${SERVER_JVMFLAGS:-}" =~ -Dzookeeper\.(sessionRequireClientSASLAuth|enforce\.auth\.enabled)= ]]
+}
+
 clients_log_in() {
     local list
     if is_yes "$ZOO_FIPS_MODE"; then
@@ -70,9 +84,9 @@ clients_log_in() {
         log_in Client "$list"
     fi
     key authProvider.1 org.apache.zookeeper.server.auth.SASLAuthenticationProvider
-    is_yes "${ZOO_CFG_sessionRequireClientSASLAuth:-}" ||
-        say "Clients that do not log in are let in, too; ACLs decide what they may do. Bitnami's later images refuse them." \
-            "To refuse them here, set ZOO_CFG_sessionRequireClientSASLAuth=true."
+    says_who_must_log_in ||
+        die "With ZOO_ENABLE_AUTH=yes, Bitnami's later images refuse clients without a login, and its earlier images admit them." \
+            "Set ZOO_CFG_sessionRequireClientSASLAuth=true to refuse them, or set it to false to admit them."
 }
 
 servers_log_in() {

@@ -16,6 +16,7 @@ import zabra.server.config.LoadedConfig;
 /** The image is started as Bitnami's is. */
 @Tag("slow")
 final class BitnamiImageTest {
+    private static final String REQUIRED = "ZOO_CFG_sessionRequireClientSASLAuth";
     private static final String SCRIPTS = "opt/bitnami/scripts/zookeeper/";
     private static final String CONFIG = "opt/bitnami/zookeeper/conf/zoo.cfg";
 
@@ -233,8 +234,7 @@ final class BitnamiImageTest {
                 .with("ZOO_SERVER_PASSWORDS", "a1,b2")
                 .with("ZOO_CLIENT_USER", "alice")
                 .with("ZOO_CLIENT_PASSWORD", "a1");
-        assertThat(image.run(SCRIPTS + "setup.sh").said())
-                .contains("Clients that do not log in are let in, too");
+        assertThat(image.with(REQUIRED, "false").run(SCRIPTS + "setup.sh").code()).isZero();
         Path jaas = root.resolve("opt/bitnami/zookeeper/conf/zoo_jaas.conf");
         assertThat(jaas)
                 .hasContent(
@@ -259,6 +259,40 @@ final class BitnamiImageTest {
                 .contains("SERVER_JVMFLAGS=", "CLIENT_JVMFLAGS=", "login.config=" + jaas);
         // A new database is given to them, once the server runs.
         assertThat(root.resolve("bitnami/zookeeper/data/acl")).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ZOO_SERVER_ID, 1, false",
+        "ZOO_CFG_sessionRequireClientSASLAuth, true, true",
+        "ZOO_CFG_sessionRequireClientSASLAuth, false, true",
+        "ZOO_CFG_enforce_auth_enabled, true, true",
+        "ZABRA_SET_SESSIONREQUIRECLIENTSASLAUTH, true, true",
+        "JVMFLAGS, -Dzookeeper.sessionRequireClientSASLAuth=true, true"
+    })
+    void theUserSaysWhetherClientsMustLogIn(String variable, String value, boolean starts)
+            throws Exception {
+        Outcome outcome =
+                image.with("ZOO_ENABLE_AUTH", "yes")
+                        .with("ZOO_SERVER_USERS", "alice")
+                        .with("ZOO_SERVER_PASSWORDS", "a1")
+                        .with(variable, value)
+                        .run(SCRIPTS + "setup.sh");
+        assertThat(outcome.code()).isEqualTo(starts ? 0 : 1);
+        assertThat(outcome.said().contains(REQUIRED + "=true")).isEqualTo(!starts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ZOO_ENABLE_AUTH",
+        "ZOO_ENABLE_QUORUM_AUTH",
+        "ZOO_TLS_CLIENT_ENABLE",
+        "ZOO_TLS_QUORUM_ENABLE"
+    })
+    void aMisspeltValueOfAProtectionStopsTheStart(String variable) throws Exception {
+        assertThat(image.with(variable, "ture").run(SCRIPTS + "setup.sh").said())
+                .contains(variable + " is ture");
+        assertThat(root.resolve(CONFIG)).doesNotExist();
     }
 
     @Test
@@ -424,6 +458,7 @@ final class BitnamiImageTest {
         Path conf = Files.createDirectories(root.resolve(CONFIG).getParent());
         Files.writeString(conf.resolve("zookeeper-env.sh"), "SERVER_JVMFLAGS=-Dmine=1\n");
         image.with("ZOO_ENABLE_AUTH", "yes")
+                .with(REQUIRED, "true")
                 .with("ZOO_SERVER_ID", "2")
                 .with("ZOO_SERVER_USERS", "alice")
                 .with("ZOO_SERVER_PASSWORDS", "a1");
