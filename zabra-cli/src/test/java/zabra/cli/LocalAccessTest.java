@@ -250,4 +250,26 @@ final class LocalAccessTest {
         assertThat(Run.of("check", file.toString(), "--offline").out())
                 .contains(warning, "It applies: slow path=/payroll requests=1");
     }
+
+    @Test
+    void theCheckNamesWhoMayUseOnlyAPartOfTheTree() throws Exception {
+        start();
+        String warning = "Other ACLs give fewer permissions to digest:old. ";
+        run(0, "shell --local data setAcl / world:anyone:cdrw,digest:old:HASH:cdrwa");
+        assertThat(checkWithAdministrator("sasl:ops")).doesNotContain(warning);
+
+        run(0, "shell --local data create /app secret digest:app:HASH:cdrwa");
+        assertThat(checkWithAdministrator("sasl:ops")).contains(warning);
+        assertThat(checkWithAdministrator("digest:old:HASH")).doesNotContain(warning);
+    }
+
+    private String checkWithAdministrator(String identity) {
+        return Run.of(
+                        "check",
+                        file.toString(),
+                        "--offline",
+                        "--set=admin.enableServer=true",
+                        "--set=load.administrators=" + identity)
+                .out();
+    }
 }

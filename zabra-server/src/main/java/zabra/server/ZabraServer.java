@@ -354,6 +354,7 @@ public final class ZabraServer implements AutoCloseable {
                         x509,
                         status::rootAcl,
                         peer.access()::restricts,
+                        identities -> peer.access().of(identities).isAdministrator(),
                         config.http().admin().forwarded()),
                 new AdminSnapshots(config, peer, disks, files),
                 status.adminCounts(),

@@ -23,9 +23,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import zabra.network.client.ClientPortOptions;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
+import zabra.tree.acl.DigestAuthProvider;
 
 /** The admin server of a whole server in this process. */
 final class AdminServerTest {
@@ -118,17 +120,72 @@ final class AdminServerTest {
 
     @Test
     void tellsNoSecrets() throws Exception {
-        System.setProperty("test.ssl.password", "planted");
+        Map<String, String> flags =
+                Map.of(
+                        "test.ssl.password", "planted",
+                        "test.apm.api_key", "planted",
+                        "test.url", "https://a:planted@b",
+                        "zookeeper.snapCount", "5000");
+        flags.forEach(System::setProperty);
         try (ZabraServer server = start()) {
             assertThat(get(server, "/initial_configuration"))
-                    .contains("# one server\\ndataDir=", "superDigest=***\\n", "password=***\\n")
+                    .contains("admin.serverPort=0\\n", "superDigest=***\\n", "password=***\\n")
                     .doesNotContain("xQJm", "\\\\", "and more");
             assertThat(get(server, "/system_properties"))
-                    .contains("\"test.ssl.password\" : \"***\"")
+                    .contains(
+                            "\"test.apm.api_key\" : \"***\"",
+                            "\"sun.java.command\" : \"***\"",
+                            "\"zookeeper.snapCount\" : \"5000\"",
+                            "\"java.vm.name\" : \"" + System.getProperty("java.vm.name"))
                     .doesNotContain("planted");
         } finally {
-            System.clearProperty("test.ssl.password");
+            flags.keySet().forEach(System::clearProperty);
         }
+    }
+
+    /** The user backup has all permissions on the root, and these permissions on /app. */
+    @ParameterizedTest
+    @CsvSource({
+        "31, local.access=true, 200, 200",
+        " 1, local.access=true, 200, 403",
+        "30, local.access=true, 403, 403",
+        " 0, skipACL=yes, 200, 200",
+        " 0, load.administrators=digest:BACKUP, 200, 200"
+    })
+    void theRootsAclOpensNoOtherZnode(int permissions, String setting, int download, int restore)
+            throws Exception {
+        Id backup = new Id("digest", DigestAuthProvider.digest("SHA1", "backup:pw"));
+        String login = "digest backup:pw";
+        ServerConfig config =
+                config(setting.replace("BACKUP", backup.id()), "admin.rateLimiterIntervalInMS=0");
+        try (ZabraServer server = ZabraServer.start(open(config));
+                WireClient client = WireClient.open(server.clientPort())) {
+            client.create("/app", "planted");
+            setAcl(client, "/app", new Acl(permissions, backup));
+            setAcl(client, "/", new Acl(Acl.ALL, backup));
+
+            HttpResponse<byte[]> answer = ask(server, "GET", "/snapshot", login, new byte[0]);
+            assertThat(answer.statusCode()).isEqualTo(download);
+            assertThat(text(answer)).contains(download == 200 ? "planted" : "load.administrators");
+            assertThat(text(ask(server, "GET", "/snapshot?streaming=false", login, new byte[0])))
+                    .contains("\"error\" : null");
+
+            byte[] snapshot = ask(server, "GET", "/snapshot", SUPER, new byte[0]).body();
+            answer = ask(server, "POST", "/restore", login, snapshot);
+            assertThat(answer.statusCode()).isEqualTo(restore);
+            assertThat(text(answer)).contains(restore == 200 ? "last_zxid" : "load.administrators");
+        }
+    }
+
+    private static void setAcl(WireClient client, String path, Acl entry) throws Exception {
+        int error =
+                client.call(
+                        OpCode.SET_ACL,
+                        out -> {
+                            Acl.writeList(out.writeString(path), List.of(entry));
+                            out.writeInt(-1);
+                        });
+        assertThat(error).isZero();
     }
 
     @ParameterizedTest

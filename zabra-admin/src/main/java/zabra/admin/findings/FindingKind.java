@@ -1060,7 +1060,7 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.WARNING,
             StopRule.NONE,
-            "the ACL of `/` makes clients administrators of the admin server",
+            "the ACL of `/` gives all permissions to clients that are no administrators",
             ""),
     DATA_LIMITS(
             "data-limits",

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,9 +71,14 @@ final class ConfigFile {
 
     /** The key that such a line sets; empty for none. */
     static String key(String line) throws IOException {
-        Properties properties = new Properties();
-        properties.load(new StringReader(line));
-        return properties.stringPropertyNames().stream().findFirst().orElse("").trim();
+        return entry(line).map(RawSetting::name).orElse("");
+    }
+
+    /** What such a line sets; empty for a blank line or a comment. */
+    static Optional<RawSetting> entry(String line) throws IOException {
+        List<RawSetting> entries = new ArrayList<>();
+        entryTo(entries, line, "", false);
+        return entries.stream().findFirst();
     }
 
     private static void entryTo(

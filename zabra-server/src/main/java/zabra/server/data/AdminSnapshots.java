@@ -4,17 +4,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import zabra.peer.Peer;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.snapshot.StateVisitor;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.ReplicaQueries;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.tree.DataTree;
 
 /** Takes snapshots of a running server, and restores them. */
 public final class AdminSnapshots {
+    private static final String CHANGED = "the history was changed meanwhile: try again";
+
     private final Peer peer;
     private final ServerStorage disks;
     private final DataFiles files;
@@ -48,11 +54,35 @@ public final class AdminSnapshots {
                 });
         long bytes = await(begun.written());
         if (bytes < 0) {
-            throw new IOException("the history was changed meanwhile: try again");
+            throw new IOException(CHANGED);
         }
         // The caller may ask for the last snapshot next.
         files.snapshots().measure();
         return new Taken(begun.zxid(), disks.snapshotFile(begun.zxid()), bytes);
+    }
+
+    /** Shows the content of a snapshot to the visitor. */
+    public static void visit(Taken snapshot, StateVisitor visitor) throws IOException {
+        Path file = snapshot.file();
+        try {
+            SnapshotReader.read(
+                    FileSystemDisk.forReading(file.getParent()),
+                    file.getFileName().toString(),
+                    visitor);
+        } catch (StorageException e) {
+            throw new IOException("the snapshot is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    /** Shows the present tree to the visitor, on the calling thread. */
+    public void visitTree(StateVisitor visitor) throws IOException {
+        StateImage image =
+                replica.ask(() ->
+                                Optional.of(peer.tree())
+                                        .filter(tree -> !tree.isUnloaded())
+                                        .map(DataTree::image))
+                        .orElseThrow(() -> new IOException(CHANGED));
+        image.accept(visitor);
     }
 
     /**

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
@@ -18,6 +19,8 @@ class SecretsTest {
                 "# ssl.keyStore.password=s3cr3t",
                 "  ! ## ssl.keyStore.password : a s3cr3t",
                 "# the old password was s3cr3t",
+                "# s3cr3t",
+                "monitor.token=s3cr3t",
                 "# -Dzookeeper.DigestAuthenticationProvider.superDigest=super:s3cr3t",
                 "# ssl.keyStore.password=a\\\n#   s3cr3t",
                 "# C:\\\nssl.keyStore.password=s3cr3t",
@@ -35,11 +38,19 @@ class SecretsTest {
         assertThat(loaded.file()).endsWith("\nmaxClientCnxns=7");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"s3cr3t", "dataLogDir=/a # s3cr3t", "console.links=1=https://a/s3cr3t/"})
+    void theFileIsShownWithoutFreeText(String line) {
+        assertThat(new ReadConfig(directory).lines(line).loaded().file()).doesNotContain("s3cr3t");
+    }
+
     @Test
-    void otherLinesAreShownAsTheyAre() {
+    void knownKeysAreShownAsTheyAre() {
         String text =
                 """
-                # a comment\r
+                4lw.commands.whitelist = srvr, mntr\r
+
                 ssl.keyStore.location=/run/secrets/k.p12
                 ssl.keyStore.passwordPath=/run/password
                 """;
@@ -66,5 +77,16 @@ class SecretsTest {
                                 .toString())
                 .contains("server.1")
                 .doesNotContain("s3cr3t");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2000, 2000",
+        "'srvr, mntr', 'srvr,mntr'",
+        "/a.jks # hunter2, /a.jks ***",
+        "Logs=https://a:hunter2@b, Logs=https://***"
+    })
+    void aValueLosesCommentsAndUrls(String value, String shown) {
+        assertThat(Secrets.withoutFreeText(value)).isEqualTo(shown);
     }
 }

@@ -7,8 +7,12 @@ import zabra.peer.access.StoredAccess;
 import zabra.peer.access.TreeRules;
 import zabra.peer.tenant.LimitText;
 import zabra.peer.tenant.TenantLimits;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
 import zabra.protocol.Paths;
+import zabra.protocol.Printable;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.AclSearch;
 import zabra.server.selfcheck.checklist.RootAcl;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
@@ -22,6 +26,7 @@ final class AdministratorCheck {
         if (config.isPresent() && tree.find(Paths.ROOT, view)) {
             RootAcl.warning(config.get(), view.acl())
                     .ifPresent(text -> report.add(FindingKind.DATA_ROOT_ACL.found(text + ".")));
+            checkOwners(tree, view.acl(), config.get(), report);
         }
         if (!tree.find(LimitText.PATH, view) || view.dataLength() <= 0) {
             return;
@@ -37,6 +42,40 @@ final class AdministratorCheck {
                                 + ", which any client of ZooKeeper can write. It applies: "
                                 + (lines.isEmpty() ? "none" : String.join("; ", lines))
                                 + "."));
+    }
+
+    /** ZooKeeper asks only the root's ACL before a snapshot or a restore. */
+    private static void checkOwners(
+            DataTree tree, List<Acl> root, ServerConfig config, CheckReport report) {
+        if (!config.http().admin().port().isListening() || config.auth().skipAcl()) {
+            return;
+        }
+        List<String> limited =
+                RootAcl.owners(
+                        root,
+                        id ->
+                                !config.monitor().administrators().contains(id)
+                                        && !ownsAll(tree, id));
+        if (!limited.isEmpty()) {
+            report.add(
+                    FindingKind.DATA_ROOT_ACL.found(
+                            "Other ACLs give fewer permissions to "
+                                    + Printable.line(String.join(", ", limited))
+                                    + ". So the admin server refuses them a restore, and sends them"
+                                    + " a snapshot only if they may read every znode.",
+                            "If they need these commands, add them to load.administrators."));
+        }
+    }
+
+    private static boolean ownsAll(DataTree tree, Id owner) {
+        AclSearch search =
+                new AclSearch((acl, permission) ->
+                        acl.stream()
+                                .filter(entry -> (entry.perms() & permission) != 0)
+                                .map(Acl::id)
+                                .anyMatch(id -> id.equals(owner) || id.equals(Id.ANYONE)));
+        tree.accept(search);
+        return search.readsAll() && search.changesAll();
     }
 
     /** A running ZooKeeper has the znode. */

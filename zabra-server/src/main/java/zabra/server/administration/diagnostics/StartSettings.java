@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.admin.reports.Diagnostics;
 import zabra.server.config.ConfigSource;
+import zabra.server.config.Secrets;
 import zabra.server.config.ServerConfig;
 import zabra.server.telemetry.status.ServerVersion;
 
@@ -17,16 +18,11 @@ import zabra.server.telemetry.status.ServerVersion;
  */
 public final class StartSettings {
 
-    private static final String MASK = "***";
-
     private static final Pattern HARMLESS_FLAG =
             Pattern.compile("-XX:[+-]\\w+|(-XX:\\w+=|-Xm[nsx]|-Xss)[\\d.]+[kKmMgG]?");
 
     private static final Pattern FLAG_NAME =
             Pattern.compile("-D[\\w.-]+=|-XX:\\w+=|--[a-z-]+=|-[A-Za-z]+:");
-
-    /** A comment behind a value is a part of the value. A URL may have a login or a token. */
-    private static final Pattern FREE_TEXT = Pattern.compile("(\\s|#|://).*", Pattern.DOTALL);
 
     private static final List<String> PROPERTIES =
             List.of("java.vendor", "java.runtime.version", "os.name", "os.version", "os.arch");
@@ -43,7 +39,9 @@ public final class StartSettings {
                 config.monitor().source().map(ConfigSource::applied).orElse(List.of()).stream()
                         .map(each ->
                                 new Diagnostics.Setting(
-                                        each.key(), value(each.value()), each.origin()))
+                                        each.key(),
+                                        Secrets.withoutFreeText(each.value()),
+                                        each.origin()))
                         .toList(),
                 ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                         .map(StartSettings::flag)
@@ -51,16 +49,11 @@ public final class StartSettings {
                 runtime);
     }
 
-    /** The values of secret keys are masked already. */
-    static String value(String shown) {
-        return FREE_TEXT.matcher(shown.replaceAll(",\\s+", ",")).replaceFirst("$1" + MASK);
-    }
-
     static String flag(String flag) {
         if (HARMLESS_FLAG.matcher(flag).matches()) {
             return flag;
         }
         Matcher name = FLAG_NAME.matcher(flag);
-        return (name.lookingAt() ? name.group() : "") + MASK;
+        return (name.lookingAt() ? name.group() : "") + Secrets.MASK;
     }
 }

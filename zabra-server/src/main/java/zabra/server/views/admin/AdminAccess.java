@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import zabra.network.http.HttpCall;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.server.data.AclSearch;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.AuthProvider;
 import zabra.tree.acl.Authentication;
@@ -25,15 +26,18 @@ public final class AdminAccess {
     private static final String FORWARDED = "X-Forwarded-For";
 
     private final Acls acls;
+    private final Acls ofClients;
     private final X509AuthProvider x509;
     private final Supplier<List<Acl>> root;
     private final Predicate<List<Id>> restricted;
+    private final Predicate<List<Id>> administrator;
     private final boolean forwarded;
 
     /**
      * @param x509 maps certificates to identities
      * @param root the ACL of the root znode
      * @param restricted whether access rules apply to these identities
+     * @param administrator whether these identities are an administrator's or the super user's
      * @param forwarded whether to trust {@code X-Forwarded-For}
      */
     public AdminAccess(
@@ -41,7 +45,10 @@ public final class AdminAccess {
             X509AuthProvider x509,
             Supplier<List<Acl>> root,
             Predicate<List<Id>> restricted,
+            Predicate<List<Id>> administrator,
             boolean forwarded) {
+        this.administrator = administrator;
+        this.ofClients = acls;
         this.restricted = restricted;
         this.acls = acls.enforced();
         this.x509 = x509;
@@ -65,6 +72,33 @@ public final class AdminAccess {
                 header.map(text -> identities(call, host, text.strip().split("\\s+", 2)))
                         .orElse(List.of());
         return new Operator(identities, host, refusal(header.isPresent(), identities));
+    }
+
+    /**
+     * Any client may have set the root's ACL, so a command that takes the whole tree must also ask
+     * the other ACLs. Empty for an administrator, whom the configuration names.
+     */
+    Optional<AclSearch> aclSearch(Operator caller) {
+        List<Id> identities = caller.identities();
+        return administrator.test(identities)
+                ? Optional.empty()
+                : Optional.of(
+                        new AclSearch((acl, permission) ->
+                                ofClients.allows(acl, permission, identities)));
+    }
+
+    /** Refuses a caller who lacks this right on some znode. */
+    static AdminAnswer lacks(String right) {
+        return AdminAnswer.error(
+                FORBIDDEN,
+                "Not authorized",
+                "the ACL of some znode does not give this identity "
+                        + right
+                        + ". Add the identity to load.administrators, or log in as the super user");
+    }
+
+    static boolean isRefusal(AdminAnswer answer) {
+        return answer.status() == UNAUTHORIZED || answer.status() == FORBIDDEN;
     }
 
     private Optional<AdminAnswer> refusal(boolean asked, List<Id> identities) {

@@ -12,6 +12,7 @@ import zabra.network.http.HttpCall;
 import zabra.network.http.HttpPage;
 import zabra.server.config.AdminConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.AclSearch;
 import zabra.server.data.AdminSnapshots;
 import zabra.server.run.Loggers;
 import zabra.server.telemetry.audit.AuditLog;
@@ -113,13 +114,15 @@ public final class AdminPages implements HttpPage {
             return AdminAnswer.error(WRONG_METHOD, command.text() + " takes GET");
         }
         if (!command.needsName()) {
-            return answerOf(command, call);
+            return answerOf(command, call, Optional.empty());
         }
         AdminAccess.Operator operator = access.operator(call);
-        AdminAnswer answer = operator.refusal().orElseGet(() -> answerOf(command, call));
+        AdminAnswer answer =
+                operator.refusal()
+                        .orElseGet(() -> answerOf(command, call, access.aclSearch(operator)));
         boolean done = answer.isDone();
         audit.administered(command.text(), operator.identities(), operator.host(), done);
-        if (operator.refusal().isPresent()) {
+        if (AdminAccess.isRefusal(answer)) {
             LOG.warn(
                     "Refusing the admin command {} to {}: {}",
                     command.text(),
@@ -129,15 +132,15 @@ public final class AdminPages implements HttpPage {
         return answer;
     }
 
-    private AdminAnswer answerOf(AdminCommand command, HttpCall call) {
+    private AdminAnswer answerOf(AdminCommand command, HttpCall call, Optional<AclSearch> rights) {
         if (!status.isServing() && !command.worksWhenNotServing()) {
             return AdminAnswer.error("This ZooKeeper instance is not currently serving requests");
         }
         return switch (command) {
             case LEADER -> ensemble.leader();
-            case RESTORE -> state.restore(call);
+            case RESTORE -> state.restore(call, rights);
             case SHED_CONNECTIONS -> ShedCommand.run(call, status);
-            case SNAPSHOT -> state.snapshot(call);
+            case SNAPSHOT -> state.snapshot(call, rights);
             case SET_LOG_LEVEL -> setLogLevel(call);
             case SET_TRACE_MASK -> setTraceMask(call.parameters().get("traceMask"));
             case SPREAD_CLIENTS ->

@@ -184,7 +184,7 @@ final class ServerReports {
     static Map<String, String> systemProperties() {
         Map<String, String> all = new TreeMap<>();
         for (String name : System.getProperties().stringPropertyNames()) {
-            all.put(name, Secrets.value(name, System.getProperty(name, "")));
+            all.put(name, Secrets.property(name, System.getProperty(name, "")));
         }
         return all;
     }

@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import zabra.network.http.HttpCall;
 import zabra.protocol.Zxid;
 import zabra.server.config.AdminConfig;
+import zabra.server.data.AclSearch;
 import zabra.server.data.AdminSnapshots;
 import zabra.server.run.Loggers;
 
@@ -34,7 +35,10 @@ final class StateCommands {
         this.restores = new Pause(config.intervalMillis(), System::nanoTime);
     }
 
-    AdminAnswer snapshot(HttpCall call) {
+    /**
+     * @param rights empty if no ACL limits the caller
+     */
+    AdminAnswer snapshot(HttpCall call, Optional<AclSearch> rights) {
         if (!config.snapshots()) {
             return AdminAnswer.error(
                     UNAVAILABLE, null, "snapshots are off: admin.snapshot.enabled=false");
@@ -50,6 +54,13 @@ final class StateCommands {
                             "last_zxid", Zxid.toString(taken.zxid()),
                             "snapshot_size", Long.toString(taken.bytes()));
             boolean streaming = !"false".equals(call.parameters().get("streaming"));
+            if (streaming && rights.isPresent()) {
+                // The file decides, because the tree may have other ACLs by now.
+                AdminSnapshots.visit(taken, rights.get());
+                if (!rights.get().readsAll()) {
+                    return AdminAccess.lacks("the permission to read");
+                }
+            }
             return new AdminAnswer(
                     OK,
                     Map.of(),
@@ -64,7 +75,10 @@ final class StateCommands {
         }
     }
 
-    AdminAnswer restore(HttpCall call) {
+    /**
+     * @param rights empty if no ACL limits the caller
+     */
+    AdminAnswer restore(HttpCall call, Optional<AclSearch> rights) {
         if (!config.restores()) {
             return AdminAnswer.error(
                     UNAVAILABLE, null, "restoring is off: admin.restore.enabled=false");
@@ -78,6 +92,13 @@ final class StateCommands {
             return tooOften("restore");
         }
         try {
+            if (rights.isPresent()) {
+                files.visitTree(rights.get());
+                if (!rights.get().changesAll()) {
+                    restores.undo();
+                    return AdminAccess.lacks("every permission");
+                }
+            }
             long start = System.nanoTime();
             long zxid = files.restore(call.body());
             long nanos = System.nanoTime() - start;

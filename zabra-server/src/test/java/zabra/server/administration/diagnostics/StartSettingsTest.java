@@ -20,15 +20,4 @@ final class StartSettingsTest {
     void aFlagKeepsOnlyAHarmlessValue(String flag, String shown) {
         assertThat(StartSettings.flag(flag)).isEqualTo(shown);
     }
-
-    @ParameterizedTest
-    @CsvSource({
-        "2000, 2000",
-        "'srvr, mntr', 'srvr,mntr'",
-        "/a.jks # hunter2, /a.jks ***",
-        "Logs=https://a:hunter2@b, Logs=https://***"
-    })
-    void aValueLosesCommentsAndUrls(String value, String shown) {
-        assertThat(StartSettings.value(value)).isEqualTo(shown);
-    }
 }

@@ -25,6 +25,7 @@ class AdminAccessTest {
                         null,
                         () -> List.of(new Acl(permissions, new Id("ip", "192.0.2.1"))),
                         _ -> restricted,
+                        _ -> false,
                         behindProxy);
         HttpCall call =
                 new HttpCall(

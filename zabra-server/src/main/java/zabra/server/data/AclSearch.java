@@ -1,0 +1,56 @@
+package zabra.server.data;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import zabra.protocol.Acl;
+import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.protocol.snapshot.ZnodeRecord;
+
+/** Finds out whether the ACLs let somebody read, or change, every znode. For one walk. */
+public final class AclSearch extends EmptyVisitor {
+    /** Its ACL lets nobody write, and the servers keep no client's data in it. */
+    private static final String CONFIG = "/zookeeper/config";
+
+    private final BiPredicate<List<Acl>, Integer> allows;
+    private final Set<Long> unreadable = new HashSet<>();
+    private final Set<Long> limited = new HashSet<>();
+    private boolean readsAll = true;
+    private boolean changesAll = true;
+
+    /**
+     * @param allows whether an ACL gives that user one permission
+     */
+    public AclSearch(BiPredicate<List<Acl>, Integer> allows) {
+        this.allows = allows;
+    }
+
+    @Override
+    public void acl(long key, List<Acl> acl) {
+        if (!allows.test(acl, Acl.READ)) {
+            unreadable.add(key);
+        }
+        for (int permission = 1; permission <= Acl.ALL; permission <<= 1) {
+            if (!allows.test(acl, permission)) {
+                limited.add(key);
+            }
+        }
+    }
+
+    @Override
+    public void znode(ZnodeRecord record) {
+        readsAll = readsAll && !unreadable.contains(record.aclKey);
+        changesAll =
+                changesAll && (!limited.contains(record.aclKey) || record.path().equals(CONFIG));
+    }
+
+    public boolean readsAll() {
+        return readsAll;
+    }
+
+    /** Whether the user has all permissions on each znode that clients can write. */
+    public boolean changesAll() {
+        return changesAll;
+    }
+}
