@@ -64,7 +64,8 @@ for each in "$data" ${log:+"$log"}; do
         fi
         rm -rf "$each/version-2"
     fi
-    mkdir -p "$each/version-2"
+    mkdir -p "$each"
+    (umask o= && mkdir "$each/version-2")
 done
 if [ -n "$myid" ]; then
     echo "Using myid of $myid"

@@ -27,6 +27,11 @@ public interface Disk {
     /** Opens an existing file for reading and writing, or creates an empty one. */
     DiskFile open(String name) throws IOException;
 
+    /** As {@link #open}, but other users of the machine cannot read a new file. */
+    default DiskFile openClosedToOthers(String name) throws IOException {
+        return open(name);
+    }
+
     /** Opens for reading; fails where it does not exist. */
     DiskFile openForRead(String name) throws IOException;
 

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -240,12 +239,7 @@ public final class DurableFiles {
 
     private static FileChannel create(Path file, boolean secret) throws IOException {
         FileAttribute<?>[] mode =
-                secret && FileAccess.hasModes(file)
-                        ? new FileAttribute<?>[] {
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rw-------"))
-                        }
-                        : new FileAttribute<?>[0];
+                secret ? FileAccess.initialMode(file, "rw-------") : new FileAttribute<?>[0];
         try {
             return FileChannel.open(
                     file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode);

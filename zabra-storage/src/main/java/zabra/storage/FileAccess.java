@@ -5,8 +5,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 
-/** Gives a new file the owner, group and mode of an old one, as far as this user may. */
+/** Sets the owner, group and mode of a new file, as far as this user may. */
 public final class FileAccess {
     private static final String OWNER = "unix:uid";
     private static final String GROUP = "unix:gid";
@@ -65,6 +67,34 @@ public final class FileAccess {
         }
     }
 
+    /** Leaves a file to its owner and its group. It follows a link. */
+    public static void closeToOthers(Path file) throws IOException {
+        if (hasModes(file)) {
+            int mode = (int) Files.getAttribute(file, MODE) & ALL_BITS;
+            if ((mode & OTHER_BITS) != 0) {
+                Files.setAttribute(file, MODE, mode & ~OTHER_BITS);
+            }
+        }
+    }
+
+    /**
+     * Creates a directory that other users of the machine cannot enter. The umask decides what the
+     * group may do.
+     */
+    public static Path createClosedDirectory(Path directory) throws IOException {
+        return Files.createDirectory(directory, initialMode(directory, "rwxrwx---"));
+    }
+
+    /** The mode for a file that is about to be created, if its file system has modes. */
+    static FileAttribute<?>[] initialMode(Path file, String permissions) {
+        return hasModes(file)
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+
     private static void setMode(Path file, int mode) throws IOException {
         if (mode != ((int) Files.getAttribute(file, MODE) & ALL_BITS)) {
             Files.setAttribute(file, MODE, mode, LinkOption.NOFOLLOW_LINKS);
@@ -76,7 +106,7 @@ public final class FileAccess {
                 || Files.getAttribute(one, DEVICE).equals(Files.getAttribute(other, DEVICE));
     }
 
-    static boolean hasModes(Path file) {
+    private static boolean hasModes(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("unix");
     }
 

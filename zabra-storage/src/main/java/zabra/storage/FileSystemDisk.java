@@ -14,9 +14,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A directory of the operating system. Syncs with {@code fdatasync}; refuses what it may not read
@@ -28,7 +30,8 @@ public final class FileSystemDisk implements Disk {
     private final Path directory;
 
     /**
-     * @param create whether a missing directory is made, durably; otherwise it is refused
+     * @param create whether a missing directory is made, durably and closed to other users;
+     *     otherwise it is refused
      */
     public FileSystemDisk(Path directory, boolean create) throws IOException {
         this(directory);
@@ -43,7 +46,7 @@ public final class FileSystemDisk implements Disk {
                                 + " (zookeeper.datadir.autocreate=false): create it, or correct"
                                 + " dataDir and dataLogDir");
             }
-            createDurably(this.directory);
+            createDurably(this.directory, true);
         }
         if (!Files.isDirectory(this.directory)) {
             throw new IOException(this.directory + " is not a directory");
@@ -136,12 +139,20 @@ public final class FileSystemDisk implements Disk {
 
     /** Creates a directory and its missing parents, and syncs the name of each. */
     public static void createDurably(Path path) throws IOException {
+        createDurably(path, false);
+    }
+
+    private static void createDurably(Path path, boolean closed) throws IOException {
         Path parent = path.getParent();
         if (parent != null && !Files.exists(parent)) {
             createDurably(parent);
         }
         try {
-            Files.createDirectory(path);
+            if (closed) {
+                FileAccess.createClosedDirectory(path);
+            } else {
+                Files.createDirectory(path);
+            }
         } catch (AccessDeniedException e) {
             throw denied(path.toString());
         }
@@ -193,14 +204,25 @@ public final class FileSystemDisk implements Disk {
 
     @Override
     public DiskFile open(String name) throws IOException {
+        return openOrCreate(name);
+    }
+
+    @Override
+    public DiskFile openClosedToOthers(String name) throws IOException {
+        return openOrCreate(name, FileAccess.initialMode(path(name), "rw-rw----"));
+    }
+
+    private DiskFile openOrCreate(String name, FileAttribute<?>... mode) throws IOException {
         try {
             return new ChannelFile(
                     path(name),
                     FileChannel.open(
                             path(name),
-                            StandardOpenOption.READ,
-                            StandardOpenOption.WRITE,
-                            StandardOpenOption.CREATE));
+                            Set.of(
+                                    StandardOpenOption.READ,
+                                    StandardOpenOption.WRITE,
+                                    StandardOpenOption.CREATE),
+                            mode));
         } catch (AccessDeniedException e) {
             throw denied(describe(name));
         }

@@ -198,7 +198,7 @@ public final class ReplacedData {
     private void write(LinkedFiles.Data data, long number) throws IOException {
         ZnodeCounter znodes = new ZnodeCounter();
         Backup.Summary summary;
-        try (DiskFile file = home.open(TEMPORARY)) {
+        try (DiskFile file = home.openClosedToOthers(TEMPORARY)) {
             file.truncate(0);
             summary =
                     Backup.writeQuickly(

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -271,5 +275,15 @@ class ReplacedDataTest {
             remove(Removal.INSTALL, disk, home);
         }
         return ReplacedData.copies(home).stream().map(ReplacedData.Copy::znodes).toList();
+    }
+
+    @Test
+    void otherUsersCannotReadACopy(@TempDir Path home) throws IOException {
+        FileSystemDisk disk = new FileSystemDisk(home, false);
+        remove(Removal.INSTALL, history(), disk);
+
+        Path copy = home.resolve(ReplacedData.copies(disk).getFirst().name());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)))
+                .endsWith("---");
     }
 }

@@ -88,6 +88,12 @@ public final class BackupCommand extends Subcommand {
         }
 
         BackupKeys keys = key.keys();
+        if (out instanceof StandardOutput standard && !standard.closeToOthers()) {
+            report.warn(
+                    "Other users of this machine may read the archive, because this user cannot"
+                            + " change the mode of its file. Run chmod o= on that file, and set"
+                            + " umask 027 before the next backup");
+        }
         Instant began = Instant.now();
         ProgressLine progress = ProgressLine.on(report.err(), !report.isJson());
         try (TimeoutOutputStream guarded = new TimeoutOutputStream(out, TIMEOUT, this::abort)) {

@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;
+import zabra.storage.FileAccess;
 
 /** Standard output that reports errors, such as a full disk. {@code System.out} hides them. */
 public final class StandardOutput extends OutputStream {
+    private static final Path FILE = Path.of("/dev/stdout");
+
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
     private final Consumer<String> complaint;
     private volatile IOException failure;
@@ -54,12 +57,27 @@ public final class StandardOutput extends OutputStream {
      */
     @Override
     public void close() throws IOException {
-        if (Files.isRegularFile(Path.of("/dev/stdout"))) {
+        if (Files.isRegularFile(FILE)) {
             try {
                 FileDescriptor.out.sync();
             } catch (IOException e) {
                 throw fail(e);
             }
+        }
+    }
+
+    /**
+     * If the output is a file, leaves that file to its owner and its group. Returns false if other
+     * users keep their permissions.
+     */
+    public boolean closeToOthers() {
+        try {
+            if (Files.isRegularFile(FILE)) {
+                FileAccess.closeToOthers(FILE);
+            }
+            return true;
+        } catch (IOException notPermitted) {
+            return false;
         }
     }
 

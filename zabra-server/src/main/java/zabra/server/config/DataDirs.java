@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -51,7 +52,10 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
 
     private void create(Path dir, String what) throws DataDirException {
         try {
-            Files.createDirectories(dir);
+            if (!Files.isDirectory(dir)) {
+                Files.createDirectories(dir.toAbsolutePath().getParent());
+                FileAccess.createClosedDirectory(dir);
+            }
         } catch (IOException e) {
             throw new DataDirException(
                     "Unable to create " + what + " directory " + dir + ": " + e, e);

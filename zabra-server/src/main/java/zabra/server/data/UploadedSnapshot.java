@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.SnapshotReader;
 import zabra.tree.DataTree;
@@ -42,7 +43,7 @@ final class UploadedSnapshot {
      */
     DataTree read(InputStream in, long heapBytesMax) throws IOException {
         remove();
-        Files.createDirectories(directory);
+        FileAccess.createClosedDirectory(directory);
         try {
             byte[] head = in.readNBytes(HEAD);
             if (head.length == 0) {

@@ -133,7 +133,8 @@ public final class DirectorySwap {
         for (Path version : versions) {
             if (!Files.exists(version)) {
                 // An empty directory is an old state, too, to which a later attempt can go back.
-                FileAccess.copyOwner(version.getParent(), Files.createDirectory(version));
+                FileAccess.copyOwner(
+                        version.getParent(), FileAccess.createClosedDirectory(version));
             }
             keepAccess(version);
         }
