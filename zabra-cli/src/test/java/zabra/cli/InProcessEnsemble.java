@@ -3,6 +3,7 @@ package zabra.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -18,6 +19,10 @@ import java.util.stream.Stream;
 import zabra.client.FourLetterWord;
 import zabra.client.ZabraClient;
 import zabra.fixtures.OwnPorts;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.quorum.LearnerInfo;
+import zabra.protocol.quorum.QuorumCodec;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
@@ -140,6 +145,20 @@ final class InProcessEnsemble implements AutoCloseable {
                 word,
                 60_000,
                 Socket::new);
+    }
+
+    /** Whether one of the servers 1 to 3 offers its epoch to an observer with this number. */
+    boolean offersAnEpochTo(long observer) throws IOException {
+        JuteWriter out = new JuteWriter();
+        QuorumCodec.write(out, new QuorumMessage.ObserverInfo(0, LearnerInfo.of(observer, 0)));
+        boolean offered = false;
+        for (int sid = 1; sid <= 3; sid++) {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), quorumPort(sid))) {
+                socket.getOutputStream().write(out.toByteArray());
+                offered |= socket.getInputStream().read() >= 0;
+            }
+        }
+        return offered;
     }
 
     /** Runs a command with the zoo.cfg of server 1 as its last argument. */

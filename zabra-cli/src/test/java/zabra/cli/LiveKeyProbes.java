@@ -28,9 +28,6 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
-import zabra.protocol.quorum.LearnerInfo;
-import zabra.protocol.quorum.QuorumCodec;
-import zabra.protocol.quorum.QuorumMessage;
 import zabra.server.ServerEnvironment;
 
 /**
@@ -255,19 +252,8 @@ final class LiveKeyProbes implements Clock {
         return servers.runLocally("status --json").out().contains("\"north\"");
     }
 
-    /** Whether any server offers its epoch to observer 9. */
     Object strangerJoins() throws IOException {
-        JuteWriter out = new JuteWriter();
-        QuorumCodec.write(out, new QuorumMessage.ObserverInfo(0, LearnerInfo.of(9, 0)));
-        boolean offered = false;
-        for (int sid = 1; sid <= 3; sid++) {
-            try (Socket socket =
-                    new Socket(InetAddress.getLoopbackAddress(), servers.quorumPort(sid))) {
-                socket.getOutputStream().write(out.toByteArray());
-                offered |= socket.getInputStream().read() >= 0;
-            }
-        }
-        return offered;
+        return servers.offersAnEpochTo(9);
     }
 
     Object leads() throws Exception {

@@ -478,6 +478,70 @@ final class ReloadCommandTest {
         assertThat(site.write(1, 1)).isEqualTo(ErrorCode.OK);
     }
 
+    @Test
+    void aRequiredLoginShutsOutServersUntilTheFilesListThem() throws Exception {
+        start(3, "");
+        InProcessEnsemble servers = site.servers;
+        assertThat(servers.offersAnEpochTo(4)).isTrue();
+        site.set("enforce.auth.enabled=true enforce.auth.schemes=digest");
+        for (int sid = 1; sid <= 3; sid++) {
+            assertExit(0, Run.of("reload", servers.write(sid).toString(), "--yes"));
+        }
+        assertThat(servers.offersAnEpochTo(4)).isFalse();
+
+        servers.lines.put(4, servers.quorumAddress(4) + ";" + servers.address(4));
+        servers.launch(ServerEnvironment.system(), 4);
+        for (int sid = 1; sid <= 3; sid++) {
+            servers.write(sid);
+        }
+        servers.connect(4, "alice").close();
+        assertThat(servers.offersAnEpochTo(9)).isFalse();
+
+        site.set("enforce.auth.enabled=true enforce.auth.schemes=digest member.admit=any");
+        for (int sid = 1; sid <= 3; sid++) {
+            Run run = Run.of("reload", servers.write(sid).toString(), "--yes");
+            assertExit(0, run, "member.admit", "Servers that are no members will be able to join");
+        }
+        assertThat(servers.offersAnEpochTo(9)).isTrue();
+    }
+
+    @Test
+    void theCheckSaysThatARequiredLoginWillShutOutAnUnlistedServer() throws Exception {
+        start(3, "4lw.commands.whitelist=*");
+        InProcessEnsemble servers = site.servers;
+        String warning = "will refuse the unlisted servers";
+        String[] check = {
+            "check",
+            servers.file(1).toString(),
+            "--set=enforce.auth.enabled=true",
+            "--set=enforce.auth.schemes=digest"
+        };
+        assertThat(Run.of(check).out()).doesNotContain(warning);
+        servers.lines.put(4, servers.quorumAddress(4) + ";" + servers.address(4));
+        servers.start(4);
+
+        assertThat(Run.of(check).out()).contains(warning);
+        assertThat(Run.of("check", check[1]).out()).doesNotContain(warning);
+    }
+
+    @Test
+    void aReconfigThatLacksAQuorumAdmitsItsNewServersDespiteARequiredLogin() throws Exception {
+        start(
+                3,
+                "reconfigEnabled=true config.update=false enforce.auth.enabled=true"
+                        + " enforce.auth.schemes=digest");
+        InProcessEnsemble servers = site.servers;
+        servers.lines.put(4, servers.quorumAddress(4) + ";" + servers.address(4));
+        String reconfig =
+                "shell --local %s reconfig -members server.1=%s,server.4=%s"
+                        .formatted(servers.file(1), servers.lines.get(1), servers.lines.get(4));
+        servers.launch(ServerEnvironment.system(), 4);
+
+        assertExit(1, Run.of(reconfig.split(" ", -1)), "quorum");
+        servers.connect(4, "alice").close();
+        assertExit(0, Run.of(reconfig.split(" ", -1)));
+    }
+
     private void restartWhileTheOthersWrite() throws Exception {
         for (int sid = 1; sid <= 3; sid++) {
             site.servers.stop(sid);

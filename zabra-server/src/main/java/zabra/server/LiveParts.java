@@ -46,7 +46,7 @@ record LiveParts(
                 .ifPresent(own -> {
                     peer.replica().member().setPreference(own.preference());
                     member.orElseThrow()
-                            .change(own.ports(), next.logins().servers(), next.futureMembers());
+                            .change(config, next.logins().servers(), next.futureMembers());
                 });
     }
 }

@@ -1094,6 +1094,13 @@ public enum FindingKind {
             "a running ZooKeeper has such access rules",
             "If no administrator has set them, delete that znode before the migration, or run zabra"
                     + " access off after it."),
+    ENSEMBLE_UNLISTED(
+            "ensemble-unlisted",
+            Scope.CHECK,
+            Severity.WARNING,
+            StopRule.NONE,
+            "a required login will shut out a server that follows without a `server.N` line",
+            "Make that server a member, or set member.admit=any on all servers."),
     SERVER_GOOD("server-good", Scope.CHECK, Severity.OK, StopRule.NONE, "a server serves", ""),
     SERVER_LOGIN(
             "server-login",

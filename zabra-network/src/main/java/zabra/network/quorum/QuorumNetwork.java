@@ -18,6 +18,7 @@ import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.network.ConnectionLog;
+import zabra.peer.network.JoinRule;
 import zabra.peer.network.MemberCalls;
 import zabra.peer.network.NetworkPorts;
 import zabra.peer.network.ProbeResult;
@@ -215,9 +216,14 @@ public final class QuorumNetwork {
         }
     }
 
-    /** See {@link ServerConnections#admitOnlyListed}. */
-    public void admitOnlyListed(boolean listedOnly) {
-        loop.execute(() -> connections.admitOnlyListed(listedOnly));
+    /** See {@link ServerConnections#admit}. */
+    public void admit(JoinRule rule) {
+        loop.execute(() -> connections.admit(rule));
+    }
+
+    /** See {@link ServerConnections#readFutureMembersWith}. */
+    public void readFutureMembersWith(Supplier<Optional<List<Member>>> file) {
+        loop.execute(() -> connections.readFutureMembersWith(file));
     }
 
     /** See {@link ServerConnections#hasSeenAddressOf}. */

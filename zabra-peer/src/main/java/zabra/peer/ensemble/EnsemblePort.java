@@ -112,7 +112,7 @@ public interface EnsemblePort {
     }
 
     /**
-     * Lets a future member join within the next minute, in spite of {@code member.admit}. Any
+     * Lets a future member join within the next minute, whichever servers this server admits. Any
      * thread.
      */
     default void announce(Member server) {}

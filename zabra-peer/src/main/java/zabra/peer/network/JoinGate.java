@@ -14,13 +14,14 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.Notification;
 
-/**
- * With {@code member.admit=listed}, admits only members and announced servers, and only from the
- * addresses of their lines. Loop only.
- */
+/** Decides by the {@link JoinRule} which servers may join. Loop only. */
 final class JoinGate {
     private static final int ENTRIES_MAX = 256;
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int READING_PAUSE_MILLIS = 1_000;
+    private static final String NO_MEMBER =
+            "that server is no member. To admit it, run zabra ensemble add. Without"
+                    + " reconfigEnabled, add its line to zoo.cfg on each server";
 
     private record Announced(Member server, long nanos) {}
 
@@ -37,8 +38,12 @@ final class JoinGate {
     /** A refused server tries again at once, so each refusal is logged once a minute. */
     private final Set<String> logged = new HashSet<>();
 
-    private boolean listedOnly;
+    private JoinRule rule = JoinRule.ANY;
     private List<Member> futureMembers = List.of();
+    private Supplier<Optional<List<Member>>> file = Optional::empty;
+
+    /** Whether the file is being read, or has just been read. */
+    private boolean reading;
 
     JoinGate(Supplier<Membership> membership, NetworkPorts ports) {
         this.membership = membership;
@@ -46,15 +51,19 @@ final class JoinGate {
     }
 
     /** Returns whether the gate has become stricter. */
-    boolean setListedOnly(boolean next) {
-        boolean stricter = next && !listedOnly;
-        listedOnly = next;
+    boolean setRule(JoinRule next) {
+        boolean stricter = next.isStricterThan(rule);
+        rule = next;
         return stricter;
+    }
+
+    void setFile(Supplier<Optional<List<Member>>> futureMembersInFile) {
+        file = futureMembersInFile;
     }
 
     /** Returns whether the gate has become stricter. */
     boolean setFutureMembers(List<Member> next) {
-        boolean stricter = listedOnly && !next.containsAll(futureMembers);
+        boolean stricter = rule != JoinRule.ANY && !next.containsAll(futureMembers);
         futureMembers = next;
         return stricter;
     }
@@ -89,9 +98,68 @@ final class JoinGate {
      * Whether a server that claims this number may connect from this address. It logs a refusal.
      */
     boolean admits(long sid, String address) {
-        if (!listedOnly) {
+        return switch (rule) {
+            case ANY -> true;
+            case LISTED_NUMBERS -> admitsNumber(sid, address);
+            case LISTED_ADDRESSES -> admitsAddress(sid, address);
+        };
+    }
+
+    private boolean admitsNumber(long sid, String address) {
+        if (listed(sid).isPresent()) {
             return true;
         }
+        logRefusal(
+                sid,
+                address,
+                NO_MEMBER + ". To admit every server without a login, set member.admit=any");
+        readFile();
+        return false;
+    }
+
+    /** The operator may have added a line. The refused server tries again. */
+    private void readFile() {
+        if (!reading) {
+            reading = true;
+            Supplier<Optional<List<Member>>> source = file;
+            ports.threads()
+                    .run(
+                            "read zoo.cfg",
+                            () -> {
+                                Optional<List<Member>> found = source.get();
+                                ports.loop().execute(() -> fileRead(found));
+                            });
+        }
+    }
+
+    private void fileRead(Optional<List<Member>> found) {
+        if (rule == JoinRule.LISTED_NUMBERS) {
+            futureMembers = found.orElse(futureMembers);
+        }
+        ports.loop().after(READING_PAUSE_MILLIS, () -> reading = false);
+    }
+
+    /**
+     * Whether a server at this address may take the place of the one that is connected with the
+     * same number. It logs a refusal.
+     */
+    boolean admitsInsteadOf(long sid, String address, String connected) {
+        if (rule != JoinRule.LISTED_NUMBERS
+                || listed(sid)
+                        .filter(server -> isAt(server, connected) && !isAt(server, address))
+                        .isEmpty()) {
+            return true;
+        }
+        logRefusal(
+                sid,
+                address,
+                "that server is still connected from "
+                        + connected
+                        + ". Check the myid of the new server, or stop the old one");
+        return false;
+    }
+
+    private boolean admitsAddress(long sid, String address) {
         Optional<Member> server = listed(sid);
         if (server.filter(known -> isAt(known, address)).isPresent()) {
             return true;
@@ -100,21 +168,23 @@ final class JoinGate {
             // The first connection of a new server starts the look-up. That server tries again.
             return false;
         }
-        logOnce(
-                "Refusing server "
-                        + sid
-                        + " at "
-                        + address
-                        + ", because member.admit is listed: "
-                        + server.map(known ->
-                                        "its host "
-                                                + known.endpoints().getFirst().host()
-                                                + " does not have that address")
-                                .orElse(
-                                        "that server is no member. To admit it, run zabra ensemble"
-                                                + " add. Without reconfigEnabled, add its line to"
-                                                + " zoo.cfg on each server, and run zabra reload"));
+        logRefusal(
+                sid,
+                address,
+                server.map(known ->
+                                "its host "
+                                        + known.endpoints().getFirst().host()
+                                        + " does not have that address")
+                        .orElse(NO_MEMBER + ", and run zabra reload"));
         return false;
+    }
+
+    private void logRefusal(long sid, String address, String why) {
+        logOnce("Refusing server " + sid + " at " + address + ", because " + cause() + ": " + why);
+    }
+
+    private String cause() {
+        return rule == JoinRule.LISTED_NUMBERS ? "clients must log in" : "member.admit is listed";
     }
 
     /** Judges a probe like a server that joins, and remembers the address of the probe. */
@@ -126,7 +196,9 @@ final class JoinGate {
 
     /** Anybody may ask who leads. But a vote with later members could make its sender a member. */
     boolean takesVote(long from, Notification vote) {
-        if (!listedOnly || vote.config() == null || membership.get().members().containsKey(from)) {
+        if (rule == JoinRule.ANY
+                || vote.config() == null
+                || membership.get().members().containsKey(from)) {
             return true;
         }
         try {
@@ -136,8 +208,10 @@ final class JoinGate {
             logOnce(
                     "Ignoring the later members that server "
                             + from
-                            + " names, because member.admit is listed. If this server has missed"
-                            + " that change, reload it with member.admit=any");
+                            + " names, because "
+                            + cause()
+                            + ". If this server has missed that change, reload it with"
+                            + " member.admit=any");
             return false;
         } catch (InvalidMembershipException e) {
             return false;

@@ -107,6 +107,14 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         return dialed || port.connections().gate().admits(learner, wire.remoteHost());
     }
 
+    /** A leader drops the older of two links with the same number. */
+    boolean mayJoinBeside(LinkConnection open) {
+        return !open.isFrom(sid -> sid == learner)
+                || port.connections()
+                        .gate()
+                        .admitsInsteadOf(learner, wire.remoteHost(), open.wire.remoteHost());
+    }
+
     private boolean isFromMember() {
         return port.connections().membership().members().containsKey(learner);
     }

@@ -60,7 +60,7 @@ final class QuorumPort {
      */
     boolean introduced(LinkConnection link) {
         strangers.remove(link.wire());
-        if (stopped || !link.isAdmitted()) {
+        if (stopped || !link.isAdmitted() || !links.stream().allMatch(link::mayJoinBeside)) {
             return false;
         }
         if (links.size() >= options.linksMax()) {

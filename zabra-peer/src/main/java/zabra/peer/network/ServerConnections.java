@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -90,15 +91,26 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         quorumPort.accept(wire);
     }
 
-    /** Applies {@code member.admit}, also to the servers that are connected. Loop only. */
-    public void admitOnlyListed(boolean listedOnly) {
-        if (gate.setListedOnly(listedOnly)) {
+    /** Applies the rule, also to the servers that are connected. Loop only. */
+    public void admit(JoinRule rule) {
+        if (gate.setRule(rule)) {
             electionPort.closeUnlisted();
             quorumPort.closeUnlisted();
+            review.cancel();
             reviewLearners();
-        } else if (!listedOnly) {
+        } else if (rule == JoinRule.ANY) {
             review.cancel();
         }
+    }
+
+    /**
+     * Under {@link JoinRule#LISTED_NUMBERS}, an unknown server makes this server look for new
+     * lines. Loop only.
+     *
+     * @param file may wait for a disk, and returns nothing if the file is unusable
+     */
+    public void readFutureMembersWith(Supplier<Optional<List<Member>>> file) {
+        gate.setFile(file);
     }
 
     /** Admits these servers like members, instead of the earlier ones. Loop only. */

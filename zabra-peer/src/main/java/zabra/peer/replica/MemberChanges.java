@@ -1,5 +1,6 @@
 package zabra.peer.replica;
 
+import java.util.Optional;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -64,6 +65,10 @@ final class MemberChanges {
             return MembershipChanges.Decision.accepted(zab.change(request, version, zxid).text());
         } catch (MembershipRefusedException e) {
             events.membershipRefused(e.getMessage());
+            if (e.reason() == MembershipRefusedException.Reason.NO_QUORUM) {
+                // The new servers may be shut out. They can follow before the next attempt.
+                var _ = announce(request, zxid);
+            }
             return MembershipChanges.Decision.refused(
                     switch (e.reason()) {
                         case IN_PROGRESS -> ErrorCode.RECONFIGINPROGRESS;
@@ -74,17 +79,25 @@ final class MemberChanges {
         }
     }
 
+    /** Admits the new servers, and returns the next members; empty for an invalid request. */
+    private Optional<Membership> announce(MembershipRequest request, long zxid) {
+        try {
+            Membership next = request.apply(inForce, zxid);
+            next.members().values().stream()
+                    .filter(server -> !inForce.members().containsKey(server.sid()))
+                    .forEach(port::announce);
+            return Optional.of(next);
+        } catch (InvalidMembershipException e) {
+            return Optional.empty();
+        }
+    }
+
     /** See {@link MembershipRequest#PROBE_VERSION}. */
     private ErrorCode probe(MembershipRequest request, long zxid) {
-        Membership next;
-        try {
-            next = request.apply(inForce, zxid);
-        } catch (InvalidMembershipException e) {
-            return ErrorCode.BADVERSION;
-        }
-        next.members().values().stream()
-                .filter(server -> !inForce.members().containsKey(server.sid()))
-                .forEach(port::announce);
+        return announce(request, zxid).map(this::probe).orElse(ErrorCode.BADVERSION);
+    }
+
+    private ErrorCode probe(Membership next) {
         for (long voter : next.voters()) {
             Reach reach =
                     inForce.isVoter(voter)

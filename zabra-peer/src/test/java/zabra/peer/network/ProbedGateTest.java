@@ -101,7 +101,7 @@ final class ProbedGateTest implements ConnectionLog {
     })
     void aProbeMeetsTheGateOfItsPort(boolean election, long sid, String address, boolean admitted) {
         assertThat(problem(election, sid, address)).isEmpty();
-        probed.admitOnlyListed(true);
+        probed.admit(JoinRule.LISTED_ADDRESSES);
 
         String problem = problem(election, sid, address);
 
@@ -118,7 +118,7 @@ final class ProbedGateTest implements ConnectionLog {
 
     @Test
     void theRefusalOfANewServerHasAdviceForBothWaysToChangeTheMembers() {
-        probed.admitOnlyListed(true);
+        probed.admit(JoinRule.LISTED_ADDRESSES);
 
         problem(false, 3, "host3");
 
@@ -128,7 +128,7 @@ final class ProbedGateTest implements ConnectionLog {
 
     @Test
     void theLogBlamesNoAddressBeforeDnsHasAnswered() {
-        probed.admitOnlyListed(true);
+        probed.admit(JoinRule.LISTED_ADDRESSES);
         hasDnsAnswered = false;
 
         assertThat(problem(false, 1, "other")).isNotEmpty();
@@ -159,7 +159,7 @@ final class ProbedGateTest implements ConnectionLog {
 
     @Test
     void theProbesOfRelease050NameNoSenderAndAreAnswered() {
-        probed.admitOnlyListed(true);
+        probed.admit(JoinRule.LISTED_ADDRESSES);
         List<PeerAddress> own = List.of(new PeerAddress("host1", 2));
         List<byte[]> call = bytes(new CallPacket(new byte[0])::write);
         List<byte[]> greeting = bytes(InitialMessage.of(InitialMessage.PROBE, own, false)::write);

@@ -30,10 +30,15 @@ public final class ConfigSource {
 
     /**
      * Adding or removing one of these keys counts as a change even with its default value, because
-     * the line itself affects the check of host names, or switches the purge off.
+     * the line itself affects the check of host names, switches the purge off, or admits unlisted
+     * servers.
      */
     private static final List<ConfigKey> COUNTS_IF_SET =
-            List.of(TlsKeys.FIPS_MODE, TlsKeys.OF_SERVERS.names, StorageKeys.PURGE_INTERVAL);
+            List.of(
+                    TlsKeys.FIPS_MODE,
+                    TlsKeys.OF_SERVERS.names,
+                    StorageKeys.PURGE_INTERVAL,
+                    EnsembleKeys.MEMBER_ADMIT);
 
     /** What the last accepted reading has found. See {@link Settings}. */
     record Reading(
@@ -110,6 +115,11 @@ public final class ConfigSource {
     /** The value of {@code config.watch}. */
     public boolean isWatched() {
         return settings().get(BasicKeys.WATCH);
+    }
+
+    /** Whether {@code member.admit} is set, to any value. */
+    public boolean hasMemberAdmit() {
+        return given.containsKey(EnsembleKeys.MEMBER_ADMIT);
     }
 
     boolean hasPurgeInterval() {

@@ -221,7 +221,9 @@ final class EnsembleKeys {
                     .provedBy(MEMBERS)
                     .means(
                             "`listed`: [only members and announced"
-                                    + " servers](security.md#admit-only-listed-servers) can join");
+                                + " servers](security.md#admit-only-listed-servers) can join."
+                                + " Without the key, a required login shuts out unlisted servers,"
+                                + " too");
     static final Applied<String> CLUSTER_NAME =
             KEYS.own(
                             "cluster.name",

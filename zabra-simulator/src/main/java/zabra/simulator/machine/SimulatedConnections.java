@@ -12,6 +12,7 @@ import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.network.ConnectionLog;
 import zabra.peer.network.Dialer;
+import zabra.peer.network.JoinRule;
 import zabra.peer.network.LinkEncoder;
 import zabra.peer.network.Loop;
 import zabra.peer.network.NetworkOptions;
@@ -82,7 +83,7 @@ final class SimulatedConnections {
     }
 
     void admitOnlyListed(boolean listedOnly) {
-        loop.run(() -> connections.admitOnlyListed(listedOnly));
+        loop.run(() -> connections.admit(listedOnly ? JoinRule.LISTED_ADDRESSES : JoinRule.ANY));
     }
 
     private void listen(String address, Consumer<SimulatedWire> accept) {

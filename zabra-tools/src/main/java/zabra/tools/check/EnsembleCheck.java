@@ -373,6 +373,25 @@ final class EnsembleCheck {
         return leaders.stream().findFirst().filter(_ -> leaders.size() == 1);
     }
 
+    /** Warns if the leader of the last {@link #check} has more learners than the file lists. */
+    void warnOfUnlistedLearners(CheckReport whole) {
+        int others = configured.orElseThrow().members().size() - 1;
+        servingServers().stream()
+                .filter(one -> one.status().leads())
+                .flatMapToLong(leader -> leader.number("learners").stream())
+                .filter(learners -> learners > others)
+                .findFirst()
+                .ifPresent(learners ->
+                        whole.add(
+                                FindingKind.ENSEMBLE_UNLISTED.found(
+                                        learners
+                                                + " servers follow the leader, and the file lists"
+                                                + " only "
+                                                + others
+                                                + " beside the leader. Clients must log in, so"
+                                                + " Zabra will refuse the unlisted servers.")));
+    }
+
     /** Only the leader knows of a server that is still copying its data. */
     private void copies(ServerProbe leader) {
         if (leader.status().zxid() < 0) {

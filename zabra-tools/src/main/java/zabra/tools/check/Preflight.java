@@ -11,12 +11,14 @@ import java.util.function.Function;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.verdict.Tolerance;
 import zabra.peer.access.TreeRules;
+import zabra.peer.network.JoinRule;
 import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.serving.ensemble.JoinSettings;
 import zabra.server.serving.start.ProgramFiles;
 import zabra.storage.StorageException;
 import zabra.tools.connect.AdminClient;
@@ -139,6 +141,9 @@ public final class Preflight {
                                         ServerAddress.of(config),
                                         connector,
                                         LocalTarget.ifRunning(own)));
+            }
+            if (JoinSettings.rule(config) == JoinRule.LISTED_NUMBERS) {
+                servers.warnOfUnlistedLearners(report.about("the ensemble"));
             }
             monitors.checkVersions(servers.zooKeeperVersions());
             servers.progress(report);

@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import zabra.admin.reports.KeyChange;
 import zabra.consensus.quorum.Member;
-import zabra.consensus.quorum.Membership;
-import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.serving.ensemble.JoinSettings;
 import zabra.server.serving.start.StartInputs;
 
 /**
@@ -18,20 +17,9 @@ final class FutureMembers {
 
     /** The servers that the file names, and that the running server would refuse. */
     static List<Member> in(ServerConfig file, ServerConfig running) {
-        if (file.ensemble().isEmpty() || running.ensemble().isEmpty()) {
-            return List.of();
-        }
-        EnsembleConfig own = running.ensemble().get();
-        Membership lines = file.ensemble().get().membership();
-        // Stored members have another version, and override the lines.
-        if (!own.ports().listedOnly()
-                || own.reconfiguration()
-                || lines.version() != own.membership().version()) {
-            return List.of();
-        }
-        return lines.members().values().stream()
-                .filter(server -> !own.membership().members().containsKey(server.sid()))
-                .toList();
+        return LinkModes.of(running).listedOnly()
+                ? JoinSettings.futureMembers(file, running)
+                : List.of();
     }
 
     static List<KeyChange> changes(StartInputs before, StartInputs after) {

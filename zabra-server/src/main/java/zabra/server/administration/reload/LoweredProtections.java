@@ -3,9 +3,11 @@ package zabra.server.administration.reload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import zabra.peer.network.JoinRule;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SuperUsers;
+import zabra.server.serving.ensemble.JoinSettings;
 
 /** Says in which ways a change protects a server or its data less. */
 final class LoweredProtections {
@@ -19,6 +21,7 @@ final class LoweredProtections {
     static List<String> between(ServerConfig before, ServerConfig after) {
         LoweredProtections all = new LoweredProtections();
         all.ofClients(before, after);
+        all.ofAdmission(JoinSettings.rule(before), after);
         all.ofServers(LinkModes.of(before), LinkModes.of(after));
         all.ofSuperUsers(before.auth(), after.auth());
         all.add(
@@ -82,10 +85,19 @@ final class LoweredProtections {
                         + ".");
     }
 
-    private void ofServers(LinkModes before, LinkModes after) {
+    private void ofAdmission(JoinRule before, ServerConfig after) {
+        JoinRule next = JoinSettings.rule(after);
+        boolean proofsReplaceIt =
+                before == JoinRule.LISTED_NUMBERS
+                        && JoinSettings.requiresProof(after.ensemble().orElseThrow().ports());
         add(
-                before.listedOnly() && !after.listedOnly(),
-                "Servers that are no members will be able to join.");
+                before.isStricterThan(next) && !proofsReplaceIt,
+                next == JoinRule.ANY
+                        ? "Servers that are no members will be able to join."
+                        : "A server will be able to join from another address than its line has.");
+    }
+
+    private void ofServers(LinkModes before, LinkModes after) {
         add(
                 before.requiresTls() && !after.requiresTls(),
                 "Other servers will be able to connect without TLS.");

@@ -19,6 +19,7 @@ import zabra.network.tls.TlsContext;
 import zabra.peer.Peer;
 import zabra.peer.network.ProbeResult;
 import zabra.server.serving.ensemble.EnsembleMember;
+import zabra.server.serving.ensemble.JoinSettings;
 import zabra.server.serving.start.PresentSettings;
 import zabra.server.serving.start.StartInputs;
 import zabra.server.telemetry.status.LearnerStatus;
@@ -207,7 +208,8 @@ public final class MemberProofs {
     /** The connections that the change ends, beside those of refused clients. */
     List<String> disconnections(StartInputs before, StartInputs after) {
         List<String> lines = new ArrayList<>();
-        if (admitsFewer(before, after) || MemberNeeds.of(before, after, 0).any()) {
+        if (JoinSettings.rule(after.config()).isStricterThan(JoinSettings.rule(before.config()))
+                || MemberNeeds.of(before, after, 0).any()) {
             learners().stream()
                     .filter(sid -> !status.membership().members().containsKey(sid))
                     .forEach(sid ->

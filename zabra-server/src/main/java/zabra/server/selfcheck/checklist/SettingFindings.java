@@ -5,12 +5,11 @@ import java.util.List;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts.Setting;
-import zabra.network.sasl.QuorumSaslOptions;
-import zabra.network.tls.ClientAuth;
+import zabra.peer.network.JoinRule;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.EnsembleConfig;
-import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.serving.ensemble.JoinSettings;
 
 /** Compares a configuration with the production checklist. */
 final class SettingFindings {
@@ -52,32 +51,27 @@ final class SettingFindings {
                 .limit(IGNORED_MAX)
                 .map(warning -> warning.endsWith("?") ? warning : warning + ".")
                 .forEach(text -> found.add(FindingKind.SETTING_IGNORED.found(text)));
-        config.ensemble().ifPresent(ensemble -> checkMember(ensemble, found));
+        config.ensemble()
+                .ifPresent(ensemble -> checkMember(ensemble, JoinSettings.rule(config), found));
         return found;
     }
 
-    private static void checkMember(EnsembleConfig ensemble, List<Finding> found) {
-        if (admitsStrangers(ensemble.ports())) {
+    private static void checkMember(EnsembleConfig ensemble, JoinRule rule, List<Finding> found) {
+        if (rule != JoinRule.LISTED_ADDRESSES && !JoinSettings.requiresProof(ensemble.ports())) {
             found.add(
                     FindingKind.JOIN_OPEN.found(
-                            "Anybody who reaches the quorum port can join as a server, and read or"
-                                    + " change all data."));
+                            rule == JoinRule.ANY
+                                    ? "Anybody who reaches the quorum port can join as a server,"
+                                            + " and read or change all data."
+                                    : "Anybody who reaches the quorum port can pass for a member"
+                                            + " that is down or behind NAT, and read or change"
+                                            + " all data."));
         }
         if (!ensemble.reconfiguration()) {
             found.add(
                     FindingKind.RECONFIG_OFF.found(
                             "Replacing a machine needs a restart of all servers."));
         }
-    }
-
-    private static boolean admitsStrangers(QuorumPortsConfig ports) {
-        return !ports.listedOnly()
-                && ports.sasl().filter(QuorumSaslOptions::demands).isEmpty()
-                && ports.tls()
-                        .filter(tls ->
-                                !tls.accepts().takesPlain()
-                                        && tls.options().clientAuth() == ClientAuth.NEED)
-                        .isEmpty();
     }
 
     static boolean takesPlainClients(ServerConfig config) {

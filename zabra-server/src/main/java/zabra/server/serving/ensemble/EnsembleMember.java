@@ -107,7 +107,8 @@ public final class EnsembleMember {
                                 .orElse(QuorumSasl.OFF),
                         disks.syncStorage(member.historyShare(), treeLock, memory.linkBytesMax()),
                         fatal::end);
-        network.admitOnlyListed(member.ports().listedOnly());
+        network.readFutureMembersWith(() -> JoinSettings.readFutureMembers(config));
+        network.admit(JoinSettings.rule(config));
         live.whenChanged(network::lookUpMembers);
         monitor =
                 new QuorumMonitor(
@@ -133,12 +134,13 @@ public final class EnsembleMember {
 
     /** Applies the live keys of the two ports. */
     public void change(
-            QuorumPortsConfig ports, Optional<QuorumLogins> logins, List<Member> futureMembers) {
+            ServerConfig config, Optional<QuorumLogins> logins, List<Member> futureMembers) {
+        QuorumPortsConfig ports = config.ensemble().orElseThrow().ports();
         network.change(ports.tls(), withHosts(logins));
         if (ports.listedOnly()) {
             network.admitFutureMembers(futureMembers);
         }
-        network.admitOnlyListed(ports.listedOnly());
+        network.admit(JoinSettings.rule(config));
     }
 
     /** See {@link QuorumNetwork#hasSeenAddressOf}. */
