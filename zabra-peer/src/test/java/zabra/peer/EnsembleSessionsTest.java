@@ -61,6 +61,20 @@ final class EnsembleSessionsTest {
     }
 
     @Test
+    void aLateReplyRenewsTheSessionOfAClientThatSendsNoPings() {
+        int timeout = 10 * Members.TICK;
+        PeerHarness.Client client = members.connect(follower, null, timeout);
+        follower.sendsSlowly();
+        client.create(1, "/a", "");
+        members.pass(4 * Members.TICK);
+        follower.arrives();
+        members.settle();
+        assertThat(client.errors()).containsExactly(ErrorCode.OK);
+        members.pass(timeout - Members.TICK);
+        assertThat(lives(client)).isTrue();
+    }
+
+    @Test
     void aNewLeaderGivesEachSessionItsFullTimeoutOnce() {
         PeerHarness.Client client = members.connect(leader, null, TIMEOUT);
         client.connection.onClosed();

@@ -330,6 +330,10 @@ public final class ClientConnection implements ClientHandle.Connection {
 
     @Override
     public void completed(int requestBytes) {
+        // A client that sends no pings while it waits takes each reply as a sign of its session.
+        if (state == ConnectionState.OPEN && session() != null) {
+            session().touch(lane.nowMillis());
+        }
         dispatcher.completed(requestBytes);
     }
 
