@@ -129,7 +129,8 @@ public final class ServerStorage {
 
         RecoveryOptions options = ExclusionFile.restrict(config.storage().recovery(), snapshotDisk);
         autocreate = config.ensemble().map(member -> Repair.autocreate(options, member.mayBegin()));
-        Recovery recovery = recovery(autocreate.isPresent() ? Repair.ofMember(options) : options);
+        RecoveryOptions own = autocreate.isPresent() ? Repair.ofMember(options) : options;
+        Recovery recovery = recovery(own);
         snapshots =
                 new SnapshotThread(
                         files,
@@ -150,7 +151,7 @@ public final class ServerStorage {
                 new TxnLog(
                         files.room().forLog(logDisk),
                         config.storage().log(),
-                        files.logListener(config.storage().recovery()));
+                        files.logListener(own));
         journal =
                 new JournalThread(
                         log,

@@ -128,7 +128,8 @@ final class ServerProcess {
         tree = newTree();
         RecoveryOptions allowed = ExclusionFile.restrict(machine.recovery(), data);
         autocreate = Repair.autocreate(allowed, machine.autocreate() == Autocreate.AGREED);
-        Recovery recovery = new Recovery(data, logs, alone ? allowed : Repair.ofMember(allowed));
+        RecoveryOptions own = alone ? allowed : Repair.ofMember(allowed);
+        Recovery recovery = new Recovery(data, logs, own);
         Snapshots snapshots = new Snapshots(data, logs, options.snapshots().compression());
         EpochFiles epochs = new EpochFiles(data);
         Found found = recoverOrAwaitRepair(recovery, snapshots, epochs);
@@ -140,7 +141,7 @@ final class ServerProcess {
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
         TxnLog log =
-                new TxnLog(logs, options.log().files(), snapshots.logListener(machine.recovery()));
+                new TxnLog(logs, options.log().files(), snapshots.logListener(own));
         SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
         ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace, saving);
         replaced.finishLater();
