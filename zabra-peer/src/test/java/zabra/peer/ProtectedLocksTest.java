@@ -103,6 +103,19 @@ final class ProtectedLocksTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"leader, follower", "follower, other", "leader, leader"})
+    void aLockThatIsNotCommittedYetKeepsTheTimeout(String owners, String strangers) {
+        PeerHarness.Client owner = lock(server(owners), ONLY_THE_CREATOR);
+        owner.request(3, OpCode.DELETE, out -> out.writeString("/locks/a").writeInt(-1));
+        members.settle();
+        owner.request(4, OpCode.CREATE, PeerHarness.createBody("/locks/a", "", EPHEMERAL));
+        members.ask(server(strangers), owner, SHORT_TIMEOUT);
+        assertThat(holdsLock(owner)).isTrue();
+        assertThat(members.leader().harness.peer.tree().sessions())
+                .containsEntry(owner.sessionId, TIMEOUT);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"leader", "follower"})
     void anOpenLockNeedsNoLogin(String name) {
         PeerHarness.Client owner = lock(server("other"), Acl.OPEN);

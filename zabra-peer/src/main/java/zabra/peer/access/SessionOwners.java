@@ -47,12 +47,16 @@ public final class SessionOwners {
      * The timeout for a client that returns to a session. A session with protected ephemerals gets
      * no shorter timeout, because the session would then expire between two pings of its owner. A
      * client asks before its login, so the rule holds for every client.
+     *
+     * @param hasPending whether the session has ephemerals that the tree may not show yet. They
+     *     count as protected
      */
-    public int timeoutMillis(long sessionId, int askedMillis) {
+    public int timeoutMillis(long sessionId, int askedMillis, boolean hasPending) {
         int presentMillis = tree.sessions().getOrDefault(sessionId, 0);
         boolean keepsTimeout =
                 askedMillis < presentMillis
-                        && (tree.ephemeralCount(sessionId) > SEARCHED_EPHEMERALS_MAX
+                        && (hasPending
+                                || tree.ephemeralCount(sessionId) > SEARCHED_EPHEMERALS_MAX
                                 || protectedEphemeral(sessionId, List.of()).isPresent());
         return keepsTimeout ? presentMillis : askedMillis;
     }

@@ -65,7 +65,9 @@ final class AccessGate {
         }
         long sessionId = connection.sessionId();
         Optional<String> ephemeral =
-                context.shared.sessionOwners().protectedEphemeral(sessionId, connection.identities());
+                context.shared
+                        .sessionOwners()
+                        .protectedEphemeral(sessionId, connection.identities());
         if (ephemeral.isEmpty()) {
             return Verdict.PASS;
         }

@@ -25,7 +25,14 @@ public sealed interface ReplicaMessage
             implements ReplicaMessage {
         public OpenSession withTimeout(int millis) {
             return new OpenSession(
-                    connection, lastZxidSeen, millis, sessionId, password, hasReadOnly, readOnly, step);
+                    connection,
+                    lastZxidSeen,
+                    millis,
+                    sessionId,
+                    password,
+                    hasReadOnly,
+                    readOnly,
+                    step);
         }
     }
 

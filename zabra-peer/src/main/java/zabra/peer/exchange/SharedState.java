@@ -1,7 +1,7 @@
 package zabra.peer.exchange;
 
-import zabra.peer.access.SessionOwners;
 import zabra.peer.access.AccessControl;
+import zabra.peer.access.SessionOwners;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.load.Accounting;
 import zabra.peer.output.SharedPieces;

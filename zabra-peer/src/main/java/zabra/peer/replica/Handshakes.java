@@ -1,6 +1,5 @@
 package zabra.peer.replica;
 
-import zabra.peer.access.SessionOwners;
 import java.util.ArrayDeque;
 import zabra.peer.access.AccessControl;
 import zabra.peer.exchange.ClientHandle;
@@ -36,7 +35,6 @@ final class Handshakes {
     private final LeaderLink leader;
     private final DataTree tree;
     private final AccessControl access;
-    private final SessionOwners owners;
     private final Account sessionBytes;
     private final PeerEvents events;
     private final int tickMillis;
@@ -63,7 +61,6 @@ final class Handshakes {
         this.leader = leader;
         this.tree = parts.tree();
         this.access = parts.shared().access();
-        this.owners = parts.shared().sessionOwners();
         this.sessionBytes = parts.memory().budget().of(MemoryKind.SESSIONS);
         this.events = parts.ports().events();
         this.tickMillis = options.tickMillis();
@@ -81,8 +78,7 @@ final class Handshakes {
     }
 
     void open(ReplicaMessage.OpenSession asked) {
-        ReplicaMessage.OpenSession open =
-                asked.withTimeout(owners.timeoutMillis(asked.sessionId(), asked.timeoutMillis()));
+        ReplicaMessage.OpenSession open = withAllowedTimeout(asked);
         if (open.sessionId() != 0
                 && leader != null
                 && leader.isDelayed()
@@ -96,10 +92,14 @@ final class Handshakes {
             if (isPasswordRight(open)) {
                 sessions.extend(open.sessionId());
             }
-            waiting.add(() -> admit(open));
+            waiting.add(() -> admit(withAllowedTimeout(open)));
         } else {
             admit(open);
         }
+    }
+
+    private ReplicaMessage.OpenSession withAllowedTimeout(ReplicaMessage.OpenSession open) {
+        return open.withTimeout(proposer.timeoutMillis(open.sessionId(), open.timeoutMillis()));
     }
 
     /** The server has begun to serve. */

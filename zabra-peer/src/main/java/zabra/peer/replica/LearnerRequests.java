@@ -1,6 +1,5 @@
 package zabra.peer.replica;
 
-import zabra.peer.access.SessionOwners;
 import java.util.List;
 import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.PeerLink;
@@ -28,7 +27,6 @@ final class LearnerRequests {
     private final Proposer proposer;
     private final WaitingRequests waiting;
     private final OwnWrites own;
-    private final SessionOwners owners;
     private final PeerEvents events;
 
     LearnerRequests(ReplicaParts parts, Requests requests) {
@@ -37,7 +35,6 @@ final class LearnerRequests {
         this.proposer = requests.proposer();
         this.waiting = requests.waiting();
         this.own = requests.own();
-        this.owners = parts.shared().sessionOwners();
         this.events = parts.ports().events();
     }
 
@@ -151,7 +148,7 @@ final class LearnerRequests {
             return;
         }
         // The learner may be a ZooKeeper, or may not have applied the newest ephemerals.
-        int timeoutMillis = owners.timeoutMillis(sessionId, ask.timeoutMillis());
+        int timeoutMillis = proposer.timeoutMillis(sessionId, ask.timeoutMillis());
         boolean awaitsCommit =
                 leaderSessions.movedTo(leaderSessions.learner(sid), sessionId, timeoutMillis);
         long zxid = own.moveSession(sessionId, timeoutMillis);

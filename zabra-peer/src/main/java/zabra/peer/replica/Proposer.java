@@ -3,6 +3,7 @@ package zabra.peer.replica;
 import zabra.consensus.Consensus;
 import zabra.consensus.zab.Link;
 import zabra.peer.access.AccessControl;
+import zabra.peer.access.SessionOwners;
 import zabra.peer.access.StoredAccess;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.load.Accounting;
@@ -36,6 +37,7 @@ final class Proposer {
     private final DataTree tree;
     private final Clock clock;
     private final ReplicaAccess access;
+    private final SessionOwners owners;
     private final TxnEncoder encoder = new TxnEncoder();
 
     Proposer(ReplicaParts parts, Consensus consensus) {
@@ -49,9 +51,13 @@ final class Proposer {
         this.tree = parts.tree();
         this.clock = parts.ports().clock();
         this.access = new ReplicaAccess(parts.shared().access());
+        this.owners = parts.shared().sessionOwners();
     }
 
-    /** Whether this server makes transactions. All methods but {@link #reset} require it. */
+    /**
+     * Whether this server makes transactions. All methods but {@link #reset} and {@link
+     * #timeoutMillis} require it.
+     */
     boolean isPrimary() {
         return serving.mode() == ServingMode.PRIMARY && consensus.isPrimary();
     }
@@ -59,6 +65,12 @@ final class Proposer {
     /** Forgets the effects of transactions that are proposed and not applied. */
     void reset() {
         preparer.reset();
+    }
+
+    /** The timeout for a client that returns to a session. See {@link SessionOwners}. */
+    int timeoutMillis(long sessionId, int askedMillis) {
+        return owners.timeoutMillis(
+                sessionId, askedMillis, preparer.hasPendingEphemerals(sessionId));
     }
 
     long nextZxid() {

@@ -208,6 +208,10 @@ final class PendingTree {
         return touched;
     }
 
+    boolean hasPendingEphemerals(long sessionId) {
+        return ephemerals.containsKey(sessionId);
+    }
+
     /** The ephemerals the session has now, in no particular order. */
     List<String> ephemerals(long sessionId) {
         List<String> paths = new ArrayList<>();

@@ -304,6 +304,11 @@ public final class Preparer {
         return blockedUntilZxid != NOT_BLOCKED;
     }
 
+    /** Whether a write that is not applied yet creates or changes an ephemeral of the session. */
+    public boolean hasPendingEphemerals(long sessionId) {
+        return tree.hasPendingEphemerals(sessionId);
+    }
+
     /** The heap that is needed to remember what is prepared and not applied. */
     public long heapBytes() {
         return tree.heapBytes() + decodedBytes;
