@@ -177,12 +177,31 @@ final class AdminServerTest {
         }
     }
 
-    private static void setAcl(WireClient client, String path, Acl entry) throws Exception {
+    /** The user backup may read /app, which also has an entry with the hash of another user. */
+    @ParameterizedTest
+    @CsvSource({"1, 403", "17, 200"})
+    void aSnapshotShowsNoHashThatGetAclMasks(int permissions, int download) throws Exception {
+        Id backup = new Id("digest", DigestAuthProvider.digest("SHA1", "backup:pw"));
+        Id app = new Id("digest", DigestAuthProvider.digest("SHA1", "app:secret"));
+        try (ZabraServer server = ZabraServer.start(open(config()));
+                WireClient client = WireClient.open(server.clientPort())) {
+            client.create("/app", "");
+            setAcl(client, "/app", new Acl(permissions, backup), new Acl(Acl.ALL, app));
+            setAcl(client, "/", new Acl(Acl.ALL, backup));
+
+            HttpResponse<byte[]> answer =
+                    ask(server, "GET", "/snapshot", "digest backup:pw", new byte[0]);
+            assertThat(text(answer).contains(app.id())).isEqualTo(download == 200);
+            assertThat(answer.statusCode()).isEqualTo(download);
+        }
+    }
+
+    private static void setAcl(WireClient client, String path, Acl... entries) throws Exception {
         int error =
                 client.call(
                         OpCode.SET_ACL,
                         out -> {
-                            Acl.writeList(out.writeString(path), List.of(entry));
+                            Acl.writeList(out.writeString(path), List.of(entries));
                             out.writeInt(-1);
                         });
         assertThat(error).isZero();

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import zabra.protocol.Acl;
+import zabra.protocol.Id;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.tree.acl.DigestAuthProvider;
 
 /** Finds out whether the ACLs let somebody read, or change, every znode. For one walk. */
 public final class AclSearch extends EmptyVisitor {
@@ -28,7 +30,7 @@ public final class AclSearch extends EmptyVisitor {
 
     @Override
     public void acl(long key, List<Acl> acl) {
-        if (!allows.test(acl, Acl.READ)) {
+        if (!allows.test(acl, Acl.READ) || hidesHash(acl)) {
             unreadable.add(key);
         }
         for (int permission = 1; permission <= Acl.ALL; permission <<= 1) {
@@ -36,6 +38,19 @@ public final class AclSearch extends EmptyVisitor {
                 limited.add(key);
             }
         }
+    }
+
+    /** Only a user with the permission ADMIN may see the password hashes of other users. */
+    private boolean hidesHash(List<Acl> acl) {
+        return !allows.test(acl, Acl.ADMIN)
+                && acl.stream()
+                        .map(Acl::id)
+                        .filter(id -> id.scheme().equals(DigestAuthProvider.SCHEME))
+                        .anyMatch(id -> !isUser(id));
+    }
+
+    private boolean isUser(Id id) {
+        return allows.test(List.of(new Acl(Acl.READ, id)), Acl.READ);
     }
 
     @Override

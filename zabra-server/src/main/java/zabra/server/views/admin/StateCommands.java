@@ -58,7 +58,8 @@ final class StateCommands {
                 // The file decides, because the tree may have other ACLs by now.
                 AdminSnapshots.visit(taken, rights.get());
                 if (!rights.get().readsAll()) {
-                    return AdminAccess.lacks("the permission to read");
+                    return AdminAccess.lacks(
+                            "the permission to read its data and its password hashes");
                 }
             }
             return new AdminAnswer(
