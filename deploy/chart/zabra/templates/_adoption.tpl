@@ -245,6 +245,7 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- end -}}
 {{- include "zabra.compareAmounts" (list $top $running $found) -}}
 {{- include "zabra.compareNodes" (list $top $found) -}}
+{{- include "zabra.compareLogin" (list $running $ours $found) -}}
 {{- $lines := list -}}
 {{- range $path, $value := $found -}}
 {{- $accepted := false -}}
@@ -258,6 +259,15 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- end -}}
 {{- if $lines -}}
 {{- fail (printf "adoption: these values would drop or change settings of the running ensemble. Nothing was changed.\n%s\nKeep each setting. To drop one, add its name to the list adoption.accept. Or keep the old chart, and change only its image: docs/adoption.md" (join "\n" $lines)) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* List of both dictionaries and the differences. With ZOO_ENABLE_AUTH, only Bitnami's later images require a login. */}}
+{{- define "zabra.compareLogin" -}}
+{{- $ours := index . 1 -}}
+{{- $required := has (toJson "true") (list (get $ours "config.sessionRequireClientSASLAuth") (get $ours "config.enforce.auth.enabled")) -}}
+{{- if and (regexMatch "(?i)^\"(yes|true|1)\"$" (get (index . 0) "env.ZOO_ENABLE_AUTH.value")) (not $required) -}}
+{{- $_ := set (index . 2) "requiredLogin" "on in Bitnami's later images" -}}
 {{- end -}}
 {{- end -}}
 
@@ -322,6 +332,7 @@ A running value that the chart lacks or changes is refused, unless files/harmles
     "^jvmFlags\\..*" "jvmFlags"
     "^env\\.(ZOO_|ZK_).*" "config, with the key that this variable stands for, and accept the variable"
     "^heap$" "resources.limits.memory"
+    "^requiredLogin$" "auth.required, or accept it to admit clients without a login"
     "^sharedNode$" "antiAffinity to soft, or accept it if each server can get a node of its own"
     "^pod\\.automountServiceAccountToken$" "extraVolumes to a projected token for the containers that need one, and accept it"
     "^cpu$" "resources.requests.cpu"

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,6 +172,19 @@ final class AdoptionTest {
         refused(cluster, VALUES, "  " + name + " is ");
         String cured = "{" + cure + ", " + VALUES.substring(1);
         assertThat(Chart.upgradedIn(copy, cluster, cured)).isNotEmpty();
+    }
+
+    @Test
+    void aReleaseWithLoginsIsRefusedUntilTheValuesSayWhoMustLogIn() {
+        String cluster = BITNAMI.replace("BITNAMI_DEBUG", "ZOO_ENABLE_AUTH");
+        String others = ", " + VALUES.substring(1);
+        refused(cluster, "{auth: {usersSecret: users}" + others, "Set auth.required");
+        for (String choice :
+                List.of(
+                        "{auth: {usersSecret: users, required: true}",
+                        "{auth: {usersSecret: users}, adoption: {accept: [requiredLogin]}")) {
+            assertThat(Chart.upgradedIn(copy, cluster, choice + others)).isNotEmpty();
+        }
     }
 
     @Test
