@@ -78,7 +78,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                         proved,
                         certificate,
                         listener::sasl,
-() -> listener.usedOldPassword(connection));
+                        () -> listener.usedOldPassword(connection));
         connection = new ClientConnection(loop.lane(), transport);
         LimitedReads reads = ctx.channel().config().getRecvByteBufAllocator();
         reads.limitTo(connection::readBytesMax);

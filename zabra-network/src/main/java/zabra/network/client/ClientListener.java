@@ -1,6 +1,5 @@
 package zabra.network.client;
 
-import zabra.network.sasl.SaslProof;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -30,6 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import zabra.network.address.ResolvedName;
 import zabra.network.client.EventLoops.LoopContext;
+import zabra.network.sasl.SaslProof;
 import zabra.network.sasl.SaslServers;
 import zabra.network.threads.Work;
 import zabra.network.tls.ShownCertificate;

@@ -76,7 +76,8 @@ final class DigestResponse {
     private static String hash(String bytes) {
         try {
             return new String(
-                    MessageDigest.getInstance("MD5").digest(bytes.getBytes(ISO_8859_1)), ISO_8859_1);
+                    MessageDigest.getInstance("MD5").digest(bytes.getBytes(ISO_8859_1)),
+                    ISO_8859_1);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("DIGEST-MD5 needs MD5", e);
         }

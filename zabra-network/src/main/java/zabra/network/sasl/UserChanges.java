@@ -11,7 +11,8 @@ import java.util.TreeSet;
 public record UserChanges(Set<String> added, Set<String> removed, Set<String> replaced) {
     static UserChanges between(Passwords before, Passwords after) {
         Set<String> users = after.present().keySet();
-        UserChanges changes = new UserChanges(new TreeSet<>(users), new TreeSet<>(), new TreeSet<>());
+        UserChanges changes =
+                new UserChanges(new TreeSet<>(users), new TreeSet<>(), new TreeSet<>());
         for (String user : before.present().keySet()) {
             changes.added.remove(user);
             if (!users.contains(user)) {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param reverseLookup whether the host name that DNS has for that address is enough
  * @param hosts a certificate with one of these names is accepted from any address
  * @param called whether the certificate of a server to which this one connects must have its name.
- *     If not, a caller at the ports for servers may also have the names of such a certificate
+ *     If false, the ports for servers also accept a caller with the names of a called server
  */
 public record NameRules(
         boolean callers, boolean reverseLookup, List<String> hosts, boolean called) {

@@ -21,7 +21,7 @@ final class RejectingTrust extends X509ExtendedTrustManager {
     /**
      * The certificates of a PEM file that have a mark for one use.
      *
-     * @param trusted have the use by name, so the authorities above them do not matter
+     * @param trusted are marked as trusted for the use, whichever authority has signed them
      */
     record Marks(List<X509Certificate> rejected, List<X509Certificate> trusted) {
         static final Marks NONE = new Marks(List.of(), List.of());

@@ -67,7 +67,13 @@ final class ChannelTransportTest {
                 .writeInbound(channel);
         transport =
                 new ChannelTransport(
-                        channel, () -> {}, false, List.of(), Optional.empty(), () -> null, () -> {});
+                        channel,
+                        () -> {},
+                        false,
+                        List.of(),
+                        Optional.empty(),
+                        () -> null,
+                        () -> {});
     }
 
     @AfterEach

@@ -1,17 +1,16 @@
 package zabra.network.sasl;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.charset.StandardCharsets;
-import java.util.Random;
-import java.util.Optional;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
@@ -23,6 +22,7 @@ import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.port.SaslExchange;
 import zabra.protocol.Id;
@@ -144,7 +144,8 @@ class SaslServersTest {
         Files.writeString(users.resolve("old_password_gone"), "old");
         SaslServers servers =
                 start(
-                        "Server { a.B required user_bob=\"b0b\" old_password_bob=\"\" usersDirectory=\""
+                        "Server { a.B required user_bob=\"b0b\" old_password_bob=\"\""
+                                + " usersDirectory=\""
                                 + users
                                 + "\"; };");
         assertThat(servers.accepts("ann", Optional.of("old"))).isTrue();

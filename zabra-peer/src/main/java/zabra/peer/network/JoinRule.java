@@ -6,8 +6,8 @@ public enum JoinRule {
     ANY,
 
     /**
-     * Members and announced servers, from any address. But nobody at another address takes the
-     * place of a server that is connected from the address of its line.
+     * Members and announced servers, from any address. While a server is connected from the address
+     * of its line, its number is refused from all other addresses.
      */
     LISTED_NUMBERS,
 

@@ -10,7 +10,7 @@ import zabra.server.config.ConfigKey.Trait;
 
 /** Recognizes misspelt keys that protect a server. Ignoring one could leave the server open. */
 final class ProtectionKeys {
-    /** The protecting switches with which false lets nobody in who true would keep out. */
+    /** The protecting switches whose value false lets no more clients in than true. */
     private static final Set<ConfigKey> SAFE_IF_FALSE =
             Set.of(
                     AccessKeys.DIGEST_SCHEME,
@@ -85,7 +85,7 @@ final class ProtectionKeys {
         return isSwitch(key) && !value.isEmpty() && !value.matches(MEANS_FALSE);
     }
 
-    /** Whether the substitute for an invalid value lets in clients that the value may keep out. */
+    /** Whether an invalid value would count as the open choice, and may mean the other one. */
     static boolean opens(ConfigKey.Applied<?> key, String value, Object substitute) {
         if (!isSwitch(key) || !substitute.equals(SAFE_IF_FALSE.contains(key))) {
             return false;

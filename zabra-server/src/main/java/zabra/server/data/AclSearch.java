@@ -10,7 +10,7 @@ import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tree.acl.DigestAuthProvider;
 
-/** Finds out whether the ACLs let somebody read, or change, every znode. For one walk. */
+/** Finds out whether the ACLs let one user read or change every znode. Use it only once. */
 public final class AclSearch extends EmptyVisitor {
     /** Its ACL lets nobody write, and the servers keep no client's data in it. */
     private static final String CONFIG = "/zookeeper/config";
