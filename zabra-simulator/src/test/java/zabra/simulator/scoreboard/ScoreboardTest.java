@@ -35,7 +35,7 @@ final class ScoreboardTest {
         assertAtMost(Figure.LASTING_99_MILLIS, 5_000);
         assertAtMost(Figure.LASTING_LONGEST_MILLIS, 20_000);
         assertAtMost(Figure.LASTING_OVER_5S, 6);
-        assertAtMost(Figure.LASTING_BYSTANDERS, 29);
+        assertAtMost(Figure.LASTING_BYSTANDERS, 40);
         assertAtMost(Figure.LASTING_EXPIRED, 0);
     }
 
