@@ -17,6 +17,8 @@ import zabra.network.tls.ClientAuth;
 import zabra.network.tls.NameRules;
 import zabra.network.tls.PortMode;
 import zabra.network.tls.TlsOptions;
+import zabra.peer.network.JoinRule;
+import zabra.server.serving.ensemble.JoinSettings;
 
 final class TlsAssemblyTest {
     private static final String[] THREE_LINES = {
@@ -52,6 +54,15 @@ final class TlsAssemblyTest {
 
     private static QuorumTlsOptions between(ServerConfig config) {
         return config.ensemble().orElseThrow().ports().tls().orElseThrow();
+    }
+
+    @Test
+    void certificatesBetweenServersDoNotOpenTheQuorumPortWhereClientsMustLogIn() throws Exception {
+        List<String> lines = new ArrayList<>(List.of(THREE_LINES));
+        assertThat(JoinSettings.rule(member(THREE_LINES))).isEqualTo(JoinRule.ANY);
+        lines.addAll(List.of("enforce.auth.enabled=true", "enforce.auth.schemes=digest"));
+        assertThat(JoinSettings.rule(member(lines.toArray(String[]::new))))
+                .isEqualTo(JoinRule.LISTED_NUMBERS);
     }
 
     @Test

@@ -140,8 +140,7 @@ final class ServerProcess {
         Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
-        TxnLog log =
-                new TxnLog(logs, options.log().files(), snapshots.logListener(own));
+        TxnLog log = new TxnLog(logs, options.log().files(), snapshots.logListener(own));
         SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
         ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace, saving);
         replaced.finishLater();

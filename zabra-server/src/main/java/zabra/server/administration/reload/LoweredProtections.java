@@ -87,11 +87,11 @@ final class LoweredProtections {
 
     private void ofAdmission(JoinRule before, ServerConfig after) {
         JoinRule next = JoinSettings.rule(after);
-        boolean proofsReplaceIt =
+        boolean loginsReplaceIt =
                 before == JoinRule.LISTED_NUMBERS
-                        && JoinSettings.requiresProof(after.ensemble().orElseThrow().ports());
+                        && JoinSettings.requiresLogin(after.ensemble().orElseThrow().ports());
         add(
-                before.isStricterThan(next) && !proofsReplaceIt,
+                before.isStricterThan(next) && !loginsReplaceIt,
                 next == JoinRule.ANY
                         ? "Servers that are no members will be able to join."
                         : "A server will be able to join from another address than its line has.");

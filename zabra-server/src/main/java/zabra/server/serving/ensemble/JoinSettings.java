@@ -19,7 +19,8 @@ public final class JoinSettings {
 
     /**
      * A server that joins gets the whole tree. So without {@code member.admit}, a required login of
-     * the clients also closes the quorum port, unless the servers prove who they are.
+     * the clients also closes the quorum port, unless the servers log in to each other. TLS is not
+     * enough, because one authority often signs the applications' certificates, too.
      */
     public static JoinRule rule(ServerConfig config) {
         if (config.ensemble().isEmpty()) {
@@ -30,14 +31,19 @@ public final class JoinSettings {
             return JoinRule.LISTED_ADDRESSES;
         }
         boolean chosen = config.monitor().source().filter(ConfigSource::hasMemberAdmit).isPresent();
-        return config.auth().enforceEnabled() && !chosen && !requiresProof(ports)
+        return config.auth().enforceEnabled() && !chosen && !requiresLogin(ports)
                 ? JoinRule.LISTED_NUMBERS
                 : JoinRule.ANY;
     }
 
+    /** Whether another server needs a password or a Kerberos ticket. */
+    public static boolean requiresLogin(QuorumPortsConfig ports) {
+        return ports.sasl().filter(QuorumSaslOptions::demands).isPresent();
+    }
+
     /** Whether another server needs a certificate or a login. */
     public static boolean requiresProof(QuorumPortsConfig ports) {
-        return ports.sasl().filter(QuorumSaslOptions::demands).isPresent()
+        return requiresLogin(ports)
                 || ports.tls()
                         .filter(tls ->
                                 !tls.accepts().takesPlain()
