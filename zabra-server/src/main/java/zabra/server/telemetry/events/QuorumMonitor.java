@@ -243,7 +243,7 @@ public final class QuorumMonitor {
                         ? " If no leader comes, see"
                         : " It waits for %s, which may have writes that the other voters lack."
                                         .formatted(servers)
-                                + " Start %s with the same members. If that data is lost, too, see"
+                                + " Start or restart %s with the server.N lines of this server. If that data is lost, too, see"
                                         .formatted(servers);
         return text + advice + " \"A server waits for others\" in docs/recovery.md.";
     }
