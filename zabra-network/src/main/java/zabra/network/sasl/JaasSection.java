@@ -128,7 +128,7 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
                                         + user
                                         + " has no effect, because there is no user "
                                         + user
-                                        + ". Delete the old password."));
+                                        + ". Correct the name, or delete the old password."));
         old.keySet().retainAll(present.keySet());
         // A template leaves an empty or equal value while no password changes.
         old.entrySet()
