@@ -7,14 +7,24 @@ import java.util.concurrent.TimeUnit;
  * writes its snapshot. Under many writes its link would overflow in each attempt.
  *
  * <p>Once the queue is a quarter full, writes become so slow that it is at most three quarters full
- * after {@link LinkOptions#joinMillis}. After that time no write waits.
+ * after the time of this attempt. After that time no write waits.
+ *
+ * <p>A ZooKeeper that hangs looks the same as one that writes its snapshot, and initLimit may be
+ * hours. So the first attempt gets only seconds. A ZooKeeper that returns after its link has
+ * overflowed does not hang, and gets twice the time.
  *
  * <p>Loop only, unless a method says otherwise.
  */
 final class JoinBacklog {
+    private static final int FIRST_MILLIS = 15_000;
+
+    /** An attempt gets at most four minutes. */
+    private static final int DOUBLINGS_MAX = 4;
+
     private final LinkOptions options;
     private final long freeBytes;
     private boolean upToDate;
+    private volatile long slowMillis;
     private volatile boolean joining;
     private volatile boolean large;
     private volatile long largeSinceNanos;
@@ -24,8 +34,14 @@ final class JoinBacklog {
         freeBytes = options.syncQueuedBytesMax() / 4;
     }
 
-    /** A member that runs ZooKeeper has introduced itself. */
-    void begin() {
+    /**
+     * A member that runs ZooKeeper has introduced itself.
+     *
+     * @param overflows how many links of that member have overflowed since its last complete join
+     */
+    void begin(int overflows) {
+        slowMillis =
+                Math.min(options.joinMillis(), FIRST_MILLIS << Math.min(overflows, DOUBLINGS_MAX));
         joining = true;
     }
 
@@ -55,8 +71,7 @@ final class JoinBacklog {
             return false;
         }
         double used =
-                (double) (nowNanos - largeSinceNanos)
-                        / TimeUnit.MILLISECONDS.toNanos(options.joinMillis());
+                (double) (nowNanos - largeSinceNanos) / TimeUnit.MILLISECONDS.toNanos(slowMillis);
         return used < 1 && queuedBytes > freeBytes + used * 2 * freeBytes;
     }
 }

@@ -60,6 +60,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     private long learner = -1;
 
     private boolean acceptsLong;
+    private boolean joinsAsZooKeeper;
 
     /** Receives the bytes of a state; null if none is being received. */
     private StatePipe state;
@@ -168,6 +169,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                             "Closing the "
                                     + end
                                     + ": it reads too slowly, and too much data is waiting for it");
+            if (output.backlog().isJoining()) {
+                port.joinOverflows().merge(learner, 1, Integer::sum);
+            }
             wire.close();
         }
     }
@@ -272,7 +276,8 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
             }
             announced = true;
             if (info.filter(each -> !each.ranges()).isPresent() && isFromMember()) {
-                output.backlog().begin();
+                joinsAsZooKeeper = true;
+                output.backlog().begin(port.joinOverflows().getOrDefault(learner, 0));
             }
         }
         long bytes = messageBytes;
@@ -367,6 +372,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     public void closed() {
         deliver();
         heartbeats.stop();
+        if (joinsAsZooKeeper && !output.backlog().isJoining()) {
+            port.joinOverflows().remove(learner);
+        }
         output.release();
         if (state != null) {
             state.end();

@@ -10,7 +10,7 @@ package zabra.peer.network;
  * @param syncQueuedBytesMax the same while a history or a snapshot is being sent, and while a
  *     ZooKeeper joins
  * @param unreadBytesMax of one link that wait for the replica before reading stops
- * @param joinMillis how long writes may be slowed down for a ZooKeeper that joins
+ * @param joinMillis the most time for which writes are slowed down for a ZooKeeper that joins
  */
 public record LinkOptions(
         int linksMax,

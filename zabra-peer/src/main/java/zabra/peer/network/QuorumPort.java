@@ -2,8 +2,10 @@ package zabra.peer.network;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import zabra.consensus.quorum.Member;
@@ -22,6 +24,7 @@ final class QuorumPort {
     private final LinkOptions options;
     private final Strangers strangers;
     private final Set<LinkConnection> links = new LinkedHashSet<>();
+    private final Map<Long, Integer> joinOverflows = new HashMap<>();
     private volatile boolean stopped;
 
     QuorumPort(
@@ -165,6 +168,11 @@ final class QuorumPort {
                                     + e);
             return -1;
         }
+    }
+
+    /** By the number of a member that runs ZooKeeper: see {@link JoinBacklog#begin}. */
+    Map<Long, Integer> joinOverflows() {
+        return joinOverflows;
     }
 
     ServerConnections connections() {
