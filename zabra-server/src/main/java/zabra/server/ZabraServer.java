@@ -670,6 +670,14 @@ public final class ZabraServer implements AutoCloseable {
         peer.replica().execute(() -> events.whenMembersChanged(changed));
     }
 
+    Peer peer() {
+        return peer;
+    }
+
+    EventLoops loops() {
+        return loops;
+    }
+
     /** The client port it listens on; -1 where it listens on none. */
     public int clientPort() {
         return listener.port();

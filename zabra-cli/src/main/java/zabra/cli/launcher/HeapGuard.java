@@ -22,8 +22,13 @@ final class HeapGuard implements HeapMonitor.Policy {
     /** Lower, so that the decision does not change with every collection. */
     private static final int ROOM_PERCENT = 88;
 
-    /** While the heap is full, it is collected this often, or sooner after data was deleted. */
+    /**
+     * A full heap is collected after this time, or sooner after data was deleted. The time then
+     * doubles, because each collection stops the server.
+     */
     private static final int COLLECT_SECONDS = 60;
+
+    private static final int COLLECT_SECONDS_MAX = 16 * COLLECT_SECONDS;
 
     private FutureTask<?> collecting;
     private final HeapFreeRatio spare = new HeapFreeRatio();
@@ -59,10 +64,12 @@ final class HeapGuard implements HeapMonitor.Policy {
      */
     private static void collectAfterDeletes(LongSupplier storedBytes, long deletedBytes) {
         try {
-            while (true) {
+            for (int seconds = COLLECT_SECONDS;
+                    ;
+                    seconds = Math.min(2 * seconds, COLLECT_SECONDS_MAX)) {
                 long before = storedBytes.getAsLong();
                 for (int i = 0;
-                        i < COLLECT_SECONDS && before - storedBytes.getAsLong() < deletedBytes;
+                        i < seconds && before - storedBytes.getAsLong() < deletedBytes;
                         i++) {
                     TimeUnit.SECONDS.sleep(1);
                 }

@@ -3,6 +3,7 @@ package zabra.cli.launcher;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
+import zabra.server.ClientUse;
 import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
 import zabra.server.config.ServerConfig;
@@ -51,7 +52,7 @@ final class RunningServer {
         if (training != null) {
             training.startLater();
         }
-        StartGarbage.releaseLater(running.exitCode());
+        StartGarbage.releaseLater(running.exitCode(), new ClientUse(running));
         int ended = running.exitCode().join();
         code.set(ended);
         return ended;
