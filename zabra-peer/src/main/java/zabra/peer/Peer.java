@@ -183,6 +183,11 @@ public final class Peer {
         return treeLock().read(() -> question.apply(tree()));
     }
 
+    /** See {@link SharedState#listEphemerals}. Any thread. */
+    public List<String> listEphemerals(long sessionId) {
+        return shared.listEphemerals(sessionId);
+    }
+
     /** Receives what the port to the other servers reports. Only in an ensemble. */
     public EnsembleInbox ensemble() {
         return replica.member().inbox();

@@ -100,8 +100,8 @@ final class ForwardedRequestsTest {
         client.create(2, "/c/child", "");
         client.request(3, OpCode.DELETE, out -> out.writeString("/c/child").writeInt(-1));
         members.settle();
-        assertThat(follower.harness.peer.tree().containers()).containsExactly("/c");
+        assertThat(follower.harness.peer.tree().containersAfter("", 10)).containsExactly("/c");
         members.pass(60_000);
-        assertThat(follower.harness.peer.tree().containers()).isEmpty();
+        assertThat(follower.harness.peer.tree().containersAfter("", 10)).isEmpty();
     }
 }

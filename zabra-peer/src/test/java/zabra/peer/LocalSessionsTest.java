@@ -2,8 +2,11 @@ package zabra.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.replica.Sessions;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
@@ -107,6 +110,23 @@ final class LocalSessionsTest {
         members.pass(40_000);
         assertThat(client.transport.aborted).isTrue();
         assertThat(follower.harness.peer.replica().sessions().localCount()).isZero();
+    }
+
+    @Test
+    void expireAFewAtATimeAndCannotReturnMeanwhile() {
+        List<PeerHarness.Client> clients =
+                Stream.generate(() -> members.connect(follower)).limit(20).toList();
+        Sessions sessions = follower.harness.peer.replica().sessions();
+        while (sessions.localCount() == clients.size()) {
+            members.pass(10);
+        }
+        assertThat(sessions.localCount()).isEqualTo(clients.size() - 2);
+        PeerHarness.Client waiting =
+                clients.stream().filter(each -> !each.transport.aborted).findFirst().orElseThrow();
+        PeerHarness.Client again = members.ask(follower, waiting, 30_000);
+        assertThat(ConnectResponse.read(again.frames().getFirst()).sessionId()).isZero();
+        members.pass(100);
+        assertThat(clients).allMatch(each -> each.transport.aborted);
     }
 
     @Test

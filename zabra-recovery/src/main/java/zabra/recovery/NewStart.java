@@ -21,7 +21,7 @@ public record NewStart(DataTree tree, int sessions, int ephemerals) {
         long zxid = content.zxid();
         NewStart start = new NewStart(tree, tree.sessions().size(), tree.ephemeralCount());
         Set<Long> owners = new TreeSet<>(tree.sessions().keySet());
-        tree.forEachEphemeralOwner((owner, _) -> owners.add(owner));
+        owners.addAll(tree.ephemeralOwners());
         for (long owner : owners) {
             tree.apply(
                     new LoggedTxn(owner, 0, zxid, 0, new Txn.CloseSession(null)),

@@ -1,6 +1,5 @@
 package zabra.simulator;
 
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,8 @@ class PlantedStateBugsTest {
                     @Override
                     public void applied(DataTree tree) {
                         Map<Long, List<String>> owned = new TreeMap<>();
-                        tree.forEachEphemeralOwner(
-                                (session, paths) -> owned.put(session, new ArrayList<>(paths)));
+                        tree.ephemeralOwners()
+                                .forEach(session -> owned.put(session, tree.ephemerals(session)));
                         Map<Long, List<String>> had = before.put(tree, owned);
                         if (had != null) {
                             had.keySet().removeAll(tree.sessions().keySet());

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
@@ -329,9 +328,14 @@ public final class DataTree {
         return state.owners.pathBytes(sessionId, prefix);
     }
 
-    /** Every session that owns ephemerals, in the order of ids, with their paths: copies. */
-    public void forEachEphemeralOwner(BiConsumer<Long, List<String>> consumer) {
-        state.owners.forEachEphemeralOwner(consumer);
+    /** Up to {@code max} ephemerals of a session that follow the path, in path order. */
+    public List<String> ephemeralsAfter(long sessionId, String path, int max) {
+        return state.owners.ephemeralsAfter(sessionId, path, max);
+    }
+
+    /** The sessions that own ephemerals: a copy, in no order. */
+    public List<Long> ephemeralOwners() {
+        return state.owners.ephemeralOwners();
     }
 
     /** The replicated session table, id to timeout in milliseconds; unmodifiable view. */
@@ -339,14 +343,14 @@ public final class DataTree {
         return sessionsView;
     }
 
-    /** The paths of all container znodes: a copy, in path order. */
-    public List<String> containers() {
-        return state.owners.containers();
+    /** Up to {@code max} containers that follow the path, in path order. All paths follow "". */
+    public List<String> containersAfter(String path, int max) {
+        return state.owners.containersAfter(path, max);
     }
 
-    /** The paths of all TTL znodes: a copy, in path order. */
-    public List<String> ttlNodes() {
-        return state.owners.ttlNodes();
+    /** The same for TTL znodes. */
+    public List<String> ttlNodesAfter(String path, int max) {
+        return state.owners.ttlNodesAfter(path, max);
     }
 
     /** All znodes, the root once. */

@@ -1,18 +1,25 @@
 package zabra.tree;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.NavigableSet;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
 
-/** The paths of ephemerals by session, of containers, and of TTL nodes. */
+/**
+ * The paths of ephemerals by session, of containers, and of TTL nodes. The sets are sorted, so a
+ * reader can take a slice of paths, and continue behind that slice after the tree has changed.
+ */
 final class OwnerIndex {
     /** An entry of a set, and its places in the lists that closing a session makes. */
     private static final int ENTRY_BYTES = 48;
@@ -21,15 +28,15 @@ final class OwnerIndex {
 
     /** The ephemerals of one session. */
     private static final class Owned {
-        private final Set<String> paths = new HashSet<>(2);
+        private final NavigableSet<String> paths = new TreeSet<>();
         private long listBytes;
     }
 
     private final TreeOptions options;
     private final Ranking<Long> ranking = new Ranking<>(RANKED_BYTES_MIN, Long::compare, _ -> 0);
     private final Map<Long, Owned> ephemerals = new HashMap<>();
-    private final Set<String> containers = new HashSet<>();
-    private final Set<String> ttlNodes = new HashSet<>();
+    private final NavigableSet<String> containers = new TreeSet<>();
+    private final NavigableSet<String> ttlNodes = new TreeSet<>();
     private int ephemeralCount;
     private long heapBytes;
     private EphemeralListener listener = EphemeralListener.NONE;
@@ -89,9 +96,9 @@ final class OwnerIndex {
         return ranking.first(count, session -> ephemerals.get(session).listBytes);
     }
 
-    private Set<String> pathsOf(long session) {
+    private NavigableSet<String> pathsOf(long session) {
         Owned owned = ephemerals.get(session);
-        return owned == null ? Set.of() : owned.paths;
+        return owned == null ? Collections.emptyNavigableSet() : owned.paths;
     }
 
     private static long heapBytes(String path, long owner) {
@@ -119,42 +126,42 @@ final class OwnerIndex {
     }
 
     List<String> ephemerals(long session) {
-        Set<String> paths = pathsOf(session);
-        return paths.isEmpty() ? List.of() : sorted(paths);
+        return List.copyOf(pathsOf(session));
     }
 
     List<String> ephemerals(long session, String prefix) {
-        return withPrefix(session, prefix).sorted().toList();
+        return withPrefix(session, prefix).toList();
     }
 
     private Stream<String> withPrefix(long session, String prefix) {
-        return pathsOf(session).stream().filter(path -> path.startsWith(prefix));
+        return from(pathsOf(session), prefix, true).takeWhile(path -> path.startsWith(prefix));
     }
 
     long pathBytes(long session, String prefix) {
         return withPrefix(session, prefix).mapToLong(OwnerIndex::encodedBytes).sum();
     }
 
-    /** In the order of session ids. */
-    void forEachEphemeralOwner(BiConsumer<Long, List<String>> consumer) {
-        List<Long> sessions = new ArrayList<>(ephemerals.keySet());
-        sessions.sort(null);
-        for (Long session : sessions) {
-            consumer.accept(session, sorted(pathsOf(session)));
-        }
+    /** In no order. */
+    List<Long> ephemeralOwners() {
+        return new ArrayList<>(ephemerals.keySet());
     }
 
-    List<String> containers() {
-        return sorted(containers);
+    List<String> ephemeralsAfter(long session, String path, int max) {
+        return from(pathsOf(session), path, false).limit(max).toList();
     }
 
-    List<String> ttlNodes() {
-        return sorted(ttlNodes);
+    List<String> containersAfter(String path, int max) {
+        return from(containers, path, false).limit(max).toList();
     }
 
-    private static List<String> sorted(Set<String> paths) {
-        List<String> list = new ArrayList<>(paths);
-        list.sort(null);
-        return list;
+    List<String> ttlNodesAfter(String path, int max) {
+        return from(ttlNodes, path, false).limit(max).toList();
+    }
+
+    /** Uses the iterator, because the stream of a tail set may first count all its elements. */
+    private static Stream<String> from(NavigableSet<String> paths, String path, boolean inclusive) {
+        Iterator<String> rest = paths.tailSet(path, inclusive).iterator();
+        return StreamSupport.stream(
+                Spliterators.spliteratorUnknownSize(rest, Spliterator.ORDERED), false);
     }
 }

@@ -133,7 +133,8 @@ class DataTreeModelTest {
         for (long session = 1; session <= 4; session++) {
             assertThat(other.ephemerals(session)).isEqualTo(model.ephemerals(session));
         }
-        assertThat(other.containers()).isEqualTo(model.ephemerals(Long.MIN_VALUE));
+        assertThat(other.containersAfter("", Integer.MAX_VALUE))
+                .isEqualTo(model.ephemerals(Long.MIN_VALUE));
     }
 
     private LoggedTxn logged(Txn txn) {

@@ -227,14 +227,15 @@ class DataTreeTest {
         assertThat(view.ephemeralOwner()).isEqualTo(EphemeralOwner.ofTtl(500));
         assertThat(tree.ephemerals(SESSION)).containsExactly("/a", "/b");
         assertThat(tree.ephemeralCount()).isEqualTo(2);
-        assertThat(tree.containers()).containsExactly("/c");
-        assertThat(tree.ttlNodes()).containsExactly("/t");
+        assertThat(tree.containersAfter("", 10)).containsExactly("/c");
+        assertThat(tree.ttlNodesAfter("", 10)).containsExactly("/t");
         apply(5, new Txn.Delete(OpCode.DELETE_CONTAINER, "/c"));
         apply(6, new Txn.Delete(OpCode.DELETE_CONTAINER, "/t"));
-        assertThat(tree.containers()).isEmpty();
-        assertThat(tree.ttlNodes()).isEmpty();
+        assertThat(tree.containersAfter("", 10)).isEmpty();
+        assertThat(tree.ttlNodesAfter("", 10)).isEmpty();
         List<String> owners = new ArrayList<>();
-        tree.forEachEphemeralOwner((session, paths) -> owners.add(session + " " + paths));
+        tree.ephemeralOwners()
+                .forEach(session -> owners.add(session + " " + tree.ephemerals(session)));
         assertThat(owners).containsExactly(SESSION + " [/a, /b]");
     }
 
@@ -242,7 +243,7 @@ class DataTreeTest {
     void aTtlOwnerIsASessionWhereExtendedTypesAreOff() {
         DataTree plain = new DataTree(TreeOptions.DEFAULT);
         plain.apply(logged(1, new Txn.CreateTtl("/t", null, Acl.OPEN, 1, 500)), listener);
-        assertThat(plain.ttlNodes()).isEmpty();
+        assertThat(plain.ttlNodesAfter("", 10)).isEmpty();
         assertThat(plain.ephemerals(EphemeralOwner.ofTtl(500))).containsExactly("/t");
         assertThat(plain.find("/t", view)).isTrue();
         assertThat(view.stat().ephemeralOwner()).isEqualTo(EphemeralOwner.ofTtl(500));

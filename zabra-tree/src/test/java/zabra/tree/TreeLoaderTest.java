@@ -160,8 +160,8 @@ class TreeLoaderTest {
         }
         load.end();
         assertThat(tree.ephemerals(77)).containsExactly("/e");
-        assertThat(tree.containers()).containsExactly("/c");
-        assertThat(tree.ttlNodes()).containsExactly("/t");
+        assertThat(tree.containersAfter("", 10)).containsExactly("/c");
+        assertThat(tree.ttlNodesAfter("", 10)).containsExactly("/t");
     }
 
     @Test

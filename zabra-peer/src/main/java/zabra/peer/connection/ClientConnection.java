@@ -135,11 +135,9 @@ public final class ClientConnection implements ClientHandle.Connection {
                     connected);
         }
         List<String> ephemerals =
-                shared.treeLock()
-                        .read(() ->
-                                shared.tree().isUnloaded()
-                                        ? List.of()
-                                        : shared.tree().ephemerals(sessionId()));
+                shared.treeLock().read(shared.tree()::isUnloaded)
+                        ? List.of()
+                        : shared.listEphemerals(sessionId());
         ephemerals.forEach(path -> access.holds(path, Need.CREATE_EPHEMERAL, connected));
     }
 

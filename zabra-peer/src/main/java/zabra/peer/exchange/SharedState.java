@@ -1,5 +1,7 @@
 package zabra.peer.exchange;
 
+import java.util.ArrayList;
+import java.util.List;
 import zabra.peer.access.AccessControl;
 import zabra.peer.access.SessionOwners;
 import zabra.peer.limits.MemoryBudget;
@@ -25,8 +27,25 @@ public record SharedState(
         Accounting accounting,
         Restrictions restrictions,
         Extensions extensions) {
+    private static final int SLICE_PATHS = 1024;
+
     /** What administrators have stored in the tree to restrict clients. */
     public record Restrictions(TenantLimits limits, AccessControl access, EventGate eventGate) {}
+
+    /**
+     * The ephemerals of a session, in path order. Takes the tree lock for one slice at a time, so
+     * the caller must not hold that lock, and the list is not of one instant.
+     */
+    public List<String> listEphemerals(long sessionId) {
+        List<String> all = new ArrayList<>();
+        List<String> slice;
+        do {
+            String last = all.isEmpty() ? "" : all.getLast();
+            slice = treeLock.read(() -> tree.ephemeralsAfter(sessionId, last, SLICE_PATHS));
+            all.addAll(slice);
+        } while (slice.size() == SLICE_PATHS);
+        return all;
+    }
 
     public TenantLimits limits() {
         return restrictions.limits;

@@ -10,10 +10,22 @@ import zabra.tree.ZnodeView;
 /**
  * Finds containers that lost their last child, and expired TTL znodes, and has them deleted at a
  * limited rate. The delete is checked again when it is prepared, so a znode that was used or
- * created again in the meantime stays. Replica thread.
+ * created again in the meantime stays.
+ *
+ * <p>A check examines one slice of znodes in each turn, so that no write waits for the whole check.
+ * Replica thread.
  */
 final class ContainerReaper {
+    /** Less than a millisecond of work. */
+    static final int SLICE_ZNODES = 256;
+
     private record Candidate(String path, long mzxid) {}
+
+    private enum Search {
+        CONTAINERS,
+        TTL_ZNODES,
+        NONE
+    }
 
     private final DataTree tree;
     private final long checkMillis;
@@ -21,6 +33,11 @@ final class ContainerReaper {
     private final long neverUsedMillis;
     private final ArrayDeque<Candidate> candidates = new ArrayDeque<>();
     private final ZnodeView view = new ZnodeView();
+    private Search search = Search.NONE;
+
+    /** The search continues behind this path. */
+    private String examined = "";
+
     private long nextCheckMillis;
     private long lastRunMillis;
     private double allowance;
@@ -36,7 +53,12 @@ final class ContainerReaper {
 
     /** The time at which {@link #run} has something to do, on the monotonic clock. */
     long nextMillis() {
-        return candidates.isEmpty() ? nextCheckMillis : lastRunMillis + 1;
+        return candidates.isEmpty() && !isSearching() ? nextCheckMillis : lastRunMillis + 1;
+    }
+
+    /** Whether the next turn should follow at once. */
+    boolean isSearching() {
+        return search != Search.NONE;
     }
 
     /**
@@ -45,10 +67,16 @@ final class ContainerReaper {
     void run(long nowMillis, long wallMillis, ObjLongConsumer<String> delete) {
         if (nowMillis >= nextCheckMillis) {
             nextCheckMillis = nowMillis + checkMillis;
-            if (candidates.isEmpty()) {
-                collect(wallMillis);
+            if (candidates.isEmpty() && !isSearching()) {
+                begin(Search.CONTAINERS);
                 allowance = 1;
             }
+        }
+        if (search == Search.CONTAINERS) {
+            examine(tree.containersAfter(examined, SLICE_ZNODES), wallMillis, Search.TTL_ZNODES);
+        }
+        if (search == Search.TTL_ZNODES) {
+            examine(tree.ttlNodesAfter(examined, SLICE_ZNODES), wallMillis, Search.NONE);
         }
         if (!candidates.isEmpty()) {
             allowance = Math.min(1000, allowance + (nowMillis - lastRunMillis) * perMilli);
@@ -64,29 +92,40 @@ final class ContainerReaper {
     /** This server may not delete anything now. It starts again when it may. */
     void pass(long nowMillis) {
         candidates.clear();
+        begin(Search.NONE);
         if (nowMillis >= nextCheckMillis) {
             nextCheckMillis = nowMillis + checkMillis;
         }
         lastRunMillis = nowMillis;
     }
 
-    private void collect(long wallMillis) {
-        List<String> containers = tree.containers();
-        for (String path : containers) {
-            if (tree.find(path, view) && view.childCount() == 0) {
-                boolean used = view.storedCversion() > 0;
-                if (used || (neverUsedMillis > 0 && wallMillis - view.mtime() > neverUsedMillis)) {
-                    candidates.add(new Candidate(path, view.mzxid()));
-                }
-            }
-        }
-        for (String path : tree.ttlNodes()) {
-            if (tree.find(path, view)
-                    && view.childCount() == 0
-                    && wallMillis - view.mtime()
-                            > EphemeralOwner.ttlMillis(view.ephemeralOwner())) {
+    private void begin(Search next) {
+        search = next;
+        examined = "";
+    }
+
+    /**
+     * @param next the search that begins if this slice is the last one
+     */
+    private void examine(List<String> slice, long wallMillis, Search next) {
+        for (String path : slice) {
+            if (tree.find(path, view) && view.childCount() == 0 && isOver(wallMillis)) {
                 candidates.add(new Candidate(path, view.mzxid()));
             }
         }
+        if (slice.size() < SLICE_ZNODES) {
+            begin(next);
+        } else {
+            examined = slice.getLast();
+        }
+    }
+
+    /** Whether the znode in {@link #view}, which has no children, may be deleted. */
+    private boolean isOver(long wallMillis) {
+        long ageMillis = wallMillis - view.mtime();
+        if (search == Search.TTL_ZNODES) {
+            return ageMillis > EphemeralOwner.ttlMillis(view.ephemeralOwner());
+        }
+        return view.storedCversion() > 0 || (neverUsedMillis > 0 && ageMillis > neverUsedMillis);
     }
 }

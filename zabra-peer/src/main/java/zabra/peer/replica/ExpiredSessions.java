@@ -2,6 +2,7 @@ package zabra.peer.replica;
 
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
+import java.util.function.LongToIntFunction;
 
 /**
  * Sessions that have expired and must be closed, a few in each millisecond. If a thousand were
@@ -15,9 +16,20 @@ final class ExpiredSessions {
     /** … or more, so that all are closed within this time. */
     private static final int ALL_MILLIS = 1_000;
 
+    /** No further session is closed in a millisecond that has so many ephemerals to delete. */
+    private static final int EPHEMERALS_PER_MILLI = 256;
+
     private final ArrayDeque<Long> waiting = new ArrayDeque<>();
+    private final LongToIntFunction ephemerals;
     private int perMilli = PER_MILLI;
     private long nextMillis = Long.MIN_VALUE / 2;
+
+    /**
+     * @param ephemerals counts the ephemerals of a session
+     */
+    ExpiredSessions(LongToIntFunction ephemerals) {
+        this.ephemerals = ephemerals;
+    }
 
     void add(long sessionId) {
         waiting.add(sessionId);
@@ -32,7 +44,9 @@ final class ExpiredSessions {
     void close(long nowMillis, LongConsumer close) {
         if (nowMillis >= nextMillis) {
             nextMillis = nowMillis + 1;
-            for (int i = 0; i < perMilli && !waiting.isEmpty(); i++) {
+            int room = EPHEMERALS_PER_MILLI;
+            for (int i = 0; i < perMilli && room > 0 && !waiting.isEmpty(); i++) {
+                room -= ephemerals.applyAsInt(waiting.getFirst());
                 close.accept(waiting.removeFirst());
             }
             if (waiting.isEmpty()) {

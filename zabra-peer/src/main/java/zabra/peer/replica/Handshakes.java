@@ -165,6 +165,7 @@ final class Handshakes {
 
     /** Only local sessions: a global one could expire without this server knowing. */
     private void openForReading(ReplicaMessage.OpenSession open) {
+        sessions.endIfExpiredLocal(open.sessionId());
         boolean isNew = open.sessionId() == 0;
         if (open.readOnly()
                 && (isNew || (sessions.isLocal(open.sessionId()) && isPasswordRight(open)))) {
@@ -217,6 +218,7 @@ final class Handshakes {
 
     private void reopen(ReplicaMessage.OpenSession open, ServingMode mode) {
         long sessionId = open.sessionId();
+        sessions.endIfExpiredLocal(sessionId);
         boolean local = sessions.isLocal(sessionId);
         boolean known = isOpen(sessionId);
         if (!isPasswordRight(open)) {

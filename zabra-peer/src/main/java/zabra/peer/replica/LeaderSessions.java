@@ -1,6 +1,7 @@
 package zabra.peer.replica;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientLease;
 import zabra.peer.port.Clock;
@@ -27,7 +28,7 @@ final class LeaderSessions {
     private final int tickMillis;
 
     /** Sessions that are marked as closing, but not closed by a transaction yet. */
-    private final ExpiredSessions expired = new ExpiredSessions();
+    private final ExpiredSessions expired;
 
     /**
      * Sessions whose timeout has grown, and the move that commits this. Until then, the next leader
@@ -50,6 +51,7 @@ final class LeaderSessions {
         this.tickMillis = tickMillis;
         this.tracker = tracker;
         this.tree = tree;
+        this.expired = new ExpiredSessions(tree::ephemeralCount);
         this.lease = lease;
         this.clock = ports.clock();
         this.events = ports.events();
@@ -207,17 +209,25 @@ final class LeaderSessions {
         if (!lease.isLimited()) {
             tracker.countWork(nowMillis, mayPropose ? tickMillis : 0);
         }
-        tracker.expire(
+        tracker.expire(nowMillis, expired::add);
+    }
+
+    /**
+     * Closes a few of the expired sessions. Each one is logged only now, because thousands of lines
+     * at once would delay the writes.
+     */
+    void closeExpired(long nowMillis, LongConsumer close) {
+        expired.close(
                 nowMillis,
                 sessionId -> {
                     SessionTracker.Session session = tracker.get(sessionId);
                     events.sessionExpired(sessionId, session == null ? 0 : session.timeoutMillis());
-                    expired.add(sessionId);
+                    close.accept(sessionId);
                 });
     }
 
-    /** Sessions that have expired and must be closed. */
-    ExpiredSessions expired() {
-        return expired;
+    /** The time at which {@link #closeExpired} has something to do. */
+    long nextCloseMillis() {
+        return expired.nextMillis();
     }
 }

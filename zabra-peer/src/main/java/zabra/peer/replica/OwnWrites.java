@@ -1,6 +1,5 @@
 package zabra.peer.replica;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import zabra.peer.access.AccessControl;
@@ -87,14 +86,10 @@ final class OwnWrites {
      * ordinary transactions, and never edits the tree directly.
      */
     void closeOrphans() {
-        List<Long> orphans = new ArrayList<>();
-        tree.forEachEphemeralOwner((sessionId, _) -> {
-            if (!tree.sessions().containsKey(sessionId)) {
-                orphans.add(sessionId);
-            }
-        });
-        orphans.sort(null);
-        orphans.forEach(this::closeSession);
+        tree.ephemeralOwners().stream()
+                .filter(sessionId -> !tree.sessions().containsKey(sessionId))
+                .sorted()
+                .forEach(this::closeSession);
     }
 
     void deleteContainer(String path, long mzxid) {

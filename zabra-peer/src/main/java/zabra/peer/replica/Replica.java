@@ -364,8 +364,9 @@ public final class Replica implements ReplicaInbox {
     /** Returns how many milliseconds the replica thread may sleep. */
     private long planNextTurn() {
         long next = Math.min(Math.min(nextTickMillis, reaper.nextMillis()), memory.nextMillis());
+        next = Math.min(next, sessions.nextLocalCloseMillis());
         if (requests.proposer().isPrimary()) {
-            next = Math.min(next, sessions.leader().expired().nextMillis());
+            next = Math.min(next, sessions.leader().nextCloseMillis());
         }
         long now = clock.monotonicMillis();
         if (member != null) {
@@ -408,9 +409,10 @@ public final class Replica implements ReplicaInbox {
         if (tick) {
             expire(primary);
         }
+        sessions.closeExpiredLocal(nowMillis);
         if (primary) {
             requests.own().writeId();
-            sessions.leader().expired().close(nowMillis, requests.own()::closeSession);
+            sessions.leader().closeExpired(nowMillis, requests.own()::closeSession);
             if (!longWork.isHelping()) {
                 reaper.run(nowMillis, clock.wallMillis(), requests.own()::deleteContainer);
             }
@@ -433,6 +435,7 @@ public final class Replica implements ReplicaInbox {
                 || output
                 || requests.waiting().canContinue()
                 || !closed.isEmpty()
+                || reaper.isSearching()
                 || longWork.hasDeferred();
     }
 
@@ -508,9 +511,9 @@ public final class Replica implements ReplicaInbox {
         while (!closed.isEmpty() && !longWork.defers(closed.peek())) {
             long stamp = treeLock.readLock();
             try {
-                ClientHandle connection = closed.remove();
-                watches.removeAll(connection);
-                eventGate.remove(connection);
+                if (watches.removeSome(closed.peek())) {
+                    eventGate.remove(closed.remove());
+                }
             } finally {
                 treeLock.unlockRead(stamp);
             }

@@ -108,6 +108,7 @@ public final class ReplicaMemory {
     private long nextCheckMillis;
     private boolean checking;
     private boolean compacting;
+    private boolean shrinkingWatches;
     private boolean snapshotTooLarge;
 
     /** Nothing is applied until events take no more than this; the largest number if they fit. */
@@ -311,14 +312,14 @@ public final class ReplicaMemory {
         if (!longWork.isHelping()) {
             compacting = storeFull && !hasImage && compact();
         }
+        if (shrinkingWatches || nowMillis >= nextCheckMillis) {
+            shrinkingWatches = watches.shrink();
+        }
         if (nowMillis < nextCheckMillis) {
             return;
         }
         nextCheckMillis = nowMillis + CHECK_MILLIS;
-        watches.shrink();
-        if (watchLimit.toDisconnect() instanceof ClientHandle greedy) {
-            greedy.disconnect(Limit.WATCHER);
-        }
+        disconnect(watchLimit.toDisconnect());
         long eventBytesMax = nowMillis >= eventsDeadlineMillis ? eventsTarget : Long.MAX_VALUE;
         checking = false;
         for (Mailbox lane : lanes) {
@@ -341,7 +342,7 @@ public final class ReplicaMemory {
 
     /** When the replica must look again although no message has come. */
     long nextMillis() {
-        if (compacting || congested || !mayApply()) {
+        if (compacting || shrinkingWatches || congested || !mayApply()) {
             return measuredMillis + RETRY_MILLIS;
         }
         return checking || storeFull ? nextCheckMillis : Long.MAX_VALUE;

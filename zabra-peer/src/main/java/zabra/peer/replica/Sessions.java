@@ -41,6 +41,8 @@ public final class Sessions implements SessionCheck {
     /** Sessions that only this server knows. */
     private final SessionTracker local;
 
+    private final ExpiredSessions expiredLocal = new ExpiredSessions(_ -> 0);
+
     /** The connections to this server, by their sessions. */
     private final LongMap<ClientHandle> connections = new LongMap<>();
 
@@ -328,7 +330,7 @@ public final class Sessions implements SessionCheck {
     }
 
     /**
-     * Ends the local sessions that have expired.
+     * Marks the local sessions whose timeout has passed.
      *
      * @param admitsClients whether a client can return to this server. No other server knows a
      *     local session, so each one is extended until its client can return
@@ -338,15 +340,29 @@ public final class Sessions implements SessionCheck {
         if (!admitsClients) {
             local.forEach(session -> session.extend(nowMillis));
         }
-        local.expire(
-                nowMillis,
-                sessionId -> {
-                    events.sessionExpired(sessionId, local.get(sessionId).timeoutMillis());
-                    ClientHandle connection = connections.get(sessionId);
-                    if (connection != null) {
-                        connection.abort();
-                    }
-                    closedLocal(sessionId, false);
-                });
+        local.expire(nowMillis, expiredLocal::add);
+    }
+
+    /** Ends a few of the expired local sessions. */
+    void closeExpiredLocal(long nowMillis) {
+        expiredLocal.close(nowMillis, this::endIfExpiredLocal);
+    }
+
+    /** The time at which {@link #closeExpiredLocal} has something to do. */
+    long nextLocalCloseMillis() {
+        return expiredLocal.nextMillis();
+    }
+
+    /** Ends the session if it is a local one that has expired, and that has not ended yet. */
+    void endIfExpiredLocal(long sessionId) {
+        if (!isLocal(sessionId) || !local.get(sessionId).isClosing()) {
+            return;
+        }
+        events.sessionExpired(sessionId, local.get(sessionId).timeoutMillis());
+        ClientHandle connection = connections.get(sessionId);
+        if (connection != null) {
+            connection.abort();
+        }
+        closedLocal(sessionId, false);
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
 import zabra.protocol.txn.LoggedTxn;
@@ -117,5 +119,59 @@ final class ContainerReaperTest {
         reaper.pass(START + 2 * CHECK_MILLIS);
         assertThat(reaper.nextMillis()).isEqualTo(START + 3 * CHECK_MILLIS);
         assertThat(deleted).hasSize(1);
+    }
+
+    /** Every znode is due, and the rate has no limit. So each examined znode is also deleted. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 10_000})
+    void aTurnExaminesAsManyZnodesInALargeTreeAsInASmallOne(int count) {
+        for (int i = 0; i < count; i++) {
+            container("/c" + i);
+            apply(new Txn.CreateTtl("/t" + i, null, Acl.OPEN, -1, 1));
+        }
+        ContainerReaper reaper =
+                new ContainerReaper(
+                        tree,
+                        new ReplicaOptions.Containers(CHECK_MILLIS, Integer.MAX_VALUE, 1),
+                        START);
+        long now = START + CHECK_MILLIS;
+        do {
+            int before = deleted.size();
+            reaper.run(now++, 2_000, this::delete);
+            // One turn may have the last containers and the first TTL znodes.
+            assertThat(deleted.size() - before).isLessThan(2 * ContainerReaper.SLICE_ZNODES);
+        } while (reaper.isSearching());
+        assertThat(deleted).hasSize(2 * count).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aCheckFindsTheRestAfterTheTreeHasChanged() {
+        int count = 2 * ContainerReaper.SLICE_ZNODES;
+        for (int i = 0; i < count; i++) {
+            container("/c" + (1000 + i));
+        }
+        emptiedContainer("/last");
+        ContainerReaper reaper = reaper(0);
+        long due = START + CHECK_MILLIS;
+        reaper.run(due, 0, this::delete);
+        assertThat(reaper.nextMillis()).isEqualTo(due + 1);
+        for (int i = 0; i < count; i++) {
+            apply(new Txn.Delete(OpCode.DELETE, "/c" + (1000 + i)));
+        }
+        reaper.run(due, 0, this::delete);
+        assertThat(deleted).containsExactly("/last");
+        assertThat(reaper.isSearching()).isFalse();
+    }
+
+    @Test
+    void aServerThatStopsLeadingEndsItsSearch() {
+        for (int i = 0; i <= ContainerReaper.SLICE_ZNODES; i++) {
+            container("/c" + i);
+        }
+        ContainerReaper reaper = reaper(0);
+        reaper.run(START + CHECK_MILLIS, 0, this::delete);
+        assertThat(reaper.isSearching()).isTrue();
+        reaper.pass(START + CHECK_MILLIS);
+        assertThat(reaper.isSearching()).isFalse();
     }
 }

@@ -250,7 +250,7 @@ final class SessionBookkeepingTest {
         assertThat(sessions.isAlive(STORED)).isFalse();
         leader.end();
         List<Long> closed = new ArrayList<>();
-        leader.expired().close(millis, closed::add);
+        leader.closeExpired(millis, closed::add);
         assertThat(closed).isEmpty();
         assertThat(sessions.isAlive(STORED)).isTrue();
         assertThat(leader.raisesTimeout(STORED, TIMEOUT)).isFalse();

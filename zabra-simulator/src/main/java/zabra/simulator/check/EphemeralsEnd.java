@@ -23,14 +23,18 @@ final class EphemeralsEnd implements Check {
         if (owned == tree.ephemeralCount()) {
             return;
         }
-        tree.forEachEphemeralOwner((session, paths) -> {
+        for (long session : tree.ephemeralOwners()) {
             if (!tree.sessions().containsKey(session)) {
                 throw new Violation(
                         RULE,
                         "%s at %s: %s of 0x%x"
-                                .formatted(server, Zxid.toString(zxid), paths, session));
+                                .formatted(
+                                        server,
+                                        Zxid.toString(zxid),
+                                        tree.ephemerals(session),
+                                        session));
             }
-        });
+        }
     }
 
     @Override

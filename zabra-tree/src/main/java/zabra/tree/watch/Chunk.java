@@ -95,19 +95,25 @@ final class Chunk {
         return true;
     }
 
-    /** Writes {@code base} plus each value to {@code target} from {@code at}; returns the end. */
-    int copyTo(int[] target, int at, int base) {
+    /**
+     * Writes {@code base} plus each value from {@code least} on to {@code target}, from {@code at}
+     * until the target is full. Returns the end.
+     */
+    int copyTo(int[] target, int at, int base, char least) {
         int to = at;
         if (bits == null) {
-            for (int i = 0; i < count; i++) {
+            int first = least == 0 ? 0 : Arrays.binarySearch(sorted, 0, count, least);
+            for (int i = first < 0 ? -first - 1 : first; i < count && to < target.length; i++) {
                 target[to++] = base + sorted[i];
             }
             return to;
         }
-        for (int word = 0; word < bits.length; word++) {
-            for (long rest = bits[word]; rest != 0; rest &= rest - 1) {
+        long mask = -1L << least;
+        for (int word = least >>> 6; word < bits.length && to < target.length; word++) {
+            for (long rest = bits[word] & mask; rest != 0 && to < target.length; rest &= rest - 1) {
                 target[to++] = base + (word << 6) + Long.numberOfTrailingZeros(rest);
             }
+            mask = -1L;
         }
         return to;
     }
@@ -122,7 +128,7 @@ final class Chunk {
 
     private void toArray() {
         int[] values = new int[count];
-        copyTo(values, 0, 0);
+        copyTo(values, 0, 0, (char) 0);
         sorted = new char[count + (count >> 1)];
         for (int i = 0; i < count; i++) {
             sorted[i] = (char) values[i];

@@ -10,17 +10,28 @@ import java.util.Arrays;
 abstract class Ids<T> {
     private static final int NO_ID = -1;
 
+    private static final int CAPACITY_MIN = 16;
+
     private T[] values;
 
     /** Uses by id; of a free id {@code -2 - next free id}. */
-    private int[] uses = new int[16];
+    private int[] uses = new int[CAPACITY_MIN];
+
+    /**
+     * Hashes by id, so that a new table of slots needs no look at the things. A free id has the
+     * previous free id here.
+     */
+    private int[] hashes = new int[CAPACITY_MIN];
 
     private int end;
     private int firstFree = NO_ID;
     private int count;
 
+    /** {@link #dropLast} looks for a free id from here. */
+    private int nextLow;
+
     /** Open addressing with linear probing: 0, or an id + 1. */
-    private int[] slots = new int[32];
+    private int[] slots = new int[2 * CAPACITY_MIN];
 
     Ids(T[] empty) {
         values = Arrays.copyOf(empty, uses.length);
@@ -55,9 +66,10 @@ abstract class Ids<T> {
 
     /** The id, or -1. */
     final int find(T value) {
-        for (int slot = home(hash(value)); slots[slot] != 0; slot = after(slot)) {
+        int hash = hash(value);
+        for (int slot = home(hash); slots[slot] != 0; slot = after(slot)) {
             int id = slots[slot] - 1;
-            if (same(values[id], value)) {
+            if (hashes[id] == hash && same(values[id], value)) {
                 return id;
             }
         }
@@ -72,19 +84,19 @@ abstract class Ids<T> {
 
     private int insert(T value) {
         if ((count + 1) * 2 > slots.length) {
-            growSlots();
+            makeSlots(slots.length * 2);
         }
         int id = firstFree;
         if (id >= 0) {
-            firstFree = -2 - uses[id];
+            unlinkFree(id);
         } else {
             id = end++;
             if (id == uses.length) {
-                uses = Arrays.copyOf(uses, id + (id >> 1));
-                values = Arrays.copyOf(values, uses.length);
+                resize(id + (id >> 1));
             }
         }
         values[id] = value;
+        hashes[id] = hash(value);
         uses[id] = 0;
         count++;
         counted(value, 1);
@@ -108,8 +120,63 @@ abstract class Ids<T> {
         counted(values[id], -1);
         values[id] = null;
         uses[id] = -2 - firstFree;
+        hashes[id] = NO_ID;
+        if (firstFree != NO_ID) {
+            hashes[firstFree] = id;
+        }
         firstFree = id;
         count--;
+    }
+
+    private void unlinkFree(int id) {
+        int previous = hashes[id];
+        int next = -2 - uses[id];
+        if (previous == NO_ID) {
+            firstFree = next;
+        } else {
+            uses[previous] = -2 - next;
+        }
+        if (next != NO_ID) {
+            hashes[next] = previous;
+        }
+    }
+
+    /**
+     * Lowers {@link #end} by one. Some id must be free. If the last id is in use, its thing moves
+     * to a low free id.
+     *
+     * @return that id, or -1 if the last id was free
+     */
+    final int dropLast() {
+        int last = --end;
+        if (uses[last] < 0) {
+            unlinkFree(last);
+            return NO_ID;
+        }
+        while (nextLow >= end || uses[nextLow] >= 0) {
+            nextLow = nextLow >= end ? 0 : nextLow + 1;
+        }
+        int low = nextLow;
+        unlinkFree(low);
+        slots[slotOf(last)] = low + 1;
+        values[low] = values[last];
+        uses[low] = uses[last];
+        hashes[low] = hashes[last];
+        values[last] = null;
+        return low;
+    }
+
+    /** Frees the room for the ids from {@link #end} on. */
+    final void trim() {
+        resize(Math.max(CAPACITY_MIN, end));
+        makeSlots(4 * Integer.highestOneBit(uses.length));
+        nextLow = 0;
+    }
+
+    private void resize(int capacity) {
+        values = Arrays.copyOf(values, capacity);
+        uses = Arrays.copyOf(uses, capacity);
+        hashes = Arrays.copyOf(hashes, capacity);
     }
 
     final int home(int hash) {
@@ -127,21 +194,26 @@ abstract class Ids<T> {
     }
 
     private void place(int id) {
-        int slot = home(hash(values[id]));
+        int slot = home(hashes[id]);
         while (slots[slot] != 0) {
             slot = after(slot);
         }
         slots[slot] = id + 1;
     }
 
-    private void unplace(int id) {
-        int hole = home(hash(values[id]));
-        while (slots[hole] != id + 1) {
-            hole = after(hole);
+    private int slotOf(int id) {
+        int slot = home(hashes[id]);
+        while (slots[slot] != id + 1) {
+            slot = after(slot);
         }
+        return slot;
+    }
+
+    private void unplace(int id) {
+        int hole = slotOf(id);
         // Pull back each later one of the run that would no longer be found across the hole.
         for (int slot = after(hole); slots[slot] != 0; slot = after(slot)) {
-            int home = home(hash(values[slots[slot] - 1]));
+            int home = home(hashes[slots[slot] - 1]);
             int mask = slots.length - 1;
             if (((slot - home) & mask) >= ((slot - hole) & mask)) {
                 slots[hole] = slots[slot];
@@ -151,12 +223,11 @@ abstract class Ids<T> {
         slots[hole] = 0;
     }
 
-    private void growSlots() {
-        int[] old = slots;
-        slots = new int[old.length * 2];
-        for (int entry : old) {
-            if (entry != 0) {
-                place(entry - 1);
+    private void makeSlots(int length) {
+        slots = new int[length];
+        for (int id = 0; id < end; id++) {
+            if (uses[id] >= 0) {
+                place(id);
             }
         }
     }

@@ -71,11 +71,9 @@ final class IntMultimap {
         if (only == MANY) {
             boolean removed = many[key].remove(value);
             if (removed && many[key].size() == 1) {
-                int[] last = new int[1];
-                many[key].copyTo(last);
+                single[key] = many[key].values(0, 1)[0] + 1;
                 many[key] = null;
                 sets--;
-                single[key] = last[0] + 1;
             }
             return removed;
         }
@@ -100,15 +98,23 @@ final class IntMultimap {
 
     /** A copy of the key's set, ascending. */
     int[] values(int key) {
+        return values(key, 0, Integer.MAX_VALUE);
+    }
+
+    /**
+     * A copy of up to {@code max} values from {@code least} on, ascending. The maximum is not 0.
+     */
+    int[] values(int key, int least, int max) {
         int only = only(key);
-        if (only == NONE) {
-            return EMPTY;
+        if (only == MANY) {
+            return many[key].values(least, max);
         }
-        if (only != MANY) {
-            return new int[] {only - 1};
-        }
-        int[] values = new int[many[key].size()];
-        many[key].copyTo(values);
-        return values;
+        return only > least ? new int[] {only - 1} : EMPTY;
+    }
+
+    /** Frees the room for the keys from {@code end} on, whose sets must be empty. */
+    void trim(int end) {
+        single = Arrays.copyOf(single, Math.min(end, single.length));
+        many = Arrays.copyOf(many, Math.min(end, many.length));
     }
 }

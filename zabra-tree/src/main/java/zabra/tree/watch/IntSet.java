@@ -111,17 +111,20 @@ final class IntSet {
         return removed;
     }
 
-    /** Writes all elements to the start of {@code target}, ascending. */
-    void copyTo(int[] target) {
+    /** A copy of up to {@code max} elements from {@code least} on, ascending. */
+    int[] values(int least, int max) {
         if (small != null) {
-            System.arraycopy(small, 0, target, 0, size);
-            return;
+            int found = least == 0 ? 0 : Arrays.binarySearch(small, 0, size, least);
+            int first = found < 0 ? -found - 1 : found;
+            return Arrays.copyOfRange(small, first, first + Math.min(max, size - first));
         }
+        int[] values = new int[Math.min(max, size)];
         int at = 0;
-        for (int i = 0; i < chunks.length; i++) {
+        for (int i = least >>> 16; i < chunks.length && at < values.length; i++) {
             if (chunks[i] != null) {
-                at = chunks[i].copyTo(target, at, i << 16);
+                at = chunks[i].copyTo(values, at, i << 16, (char) (i == least >>> 16 ? least : 0));
             }
         }
+        return at == values.length ? values : Arrays.copyOf(values, at);
     }
 }

@@ -5,7 +5,7 @@ import zabra.protocol.HeapBytes;
 /** Ids of watched paths. */
 final class PathIds extends Ids<String> {
     /** The places of an id in the arrays of ids and relations. */
-    private static final int ID_BYTES = 32;
+    private static final int ID_BYTES = 36;
 
     private long heapBytes;
 

@@ -49,15 +49,16 @@ final class Relation {
         return watchers;
     }
 
-    /** Takes all pairs of a watcher out; returns its paths, ascending. */
-    int[] removeWatcher(int watcher) {
-        int[] paths = pathsOf.values(watcher);
-        pathsOf.clear(watcher);
-        for (int path : paths) {
-            watchersOf.remove(path, watcher);
+    /** Gives the watchers of a path to an id that has none. */
+    void movePath(int from, int to) {
+        for (int watcher : removePath(from)) {
+            add(to, watcher);
         }
-        size -= paths.length;
-        return paths;
+    }
+
+    /** No path has an id from {@code end} on. */
+    void trimPaths(int end) {
+        watchersOf.trim(end);
     }
 
     boolean contains(int path, int watcher) {
@@ -77,9 +78,9 @@ final class Relation {
         return watchersOf.values(path);
     }
 
-    /** A copy of the watcher's paths, ascending. */
-    int[] pathsOf(int watcher) {
-        return pathsOf.values(watcher);
+    /** A copy of up to {@code max} of the watcher's paths from {@code least} on, ascending. */
+    int[] pathsOf(int watcher, int least, int max) {
+        return pathsOf.values(watcher, least, max);
     }
 
     long heapBytes() {

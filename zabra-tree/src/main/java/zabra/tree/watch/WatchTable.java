@@ -1,5 +1,8 @@
 package zabra.tree.watch;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * One of the two tables: its registrations in each mode. Path and watcher ids are those of the
  * owner of both tables, which this table keeps in use while it needs them.
@@ -12,6 +15,7 @@ final class WatchTable {
     private final Relation recursive = new Relation();
     private final Relation[] modes = {standard, persistent, recursive};
     private int count;
+    private int pathCount;
 
     WatchTable(PathIds paths, WatcherIds watchers) {
         this.paths = paths;
@@ -49,27 +53,27 @@ final class WatchTable {
     }
 
     void add(int path, int watcher, WatchMode mode) {
-        if (put(path, watcher, mode)) {
-            watchers.get(watcher).watchCounted(paths.get(path), 1);
-        }
-    }
-
-    /** Returns whether the pair is new. */
-    private boolean put(int path, int watcher, WatchMode mode) {
-        boolean known = contains(path, watcher);
+        boolean watched = hasPath(path);
+        boolean known = watched && contains(path, watcher);
         if (in(mode).add(path, watcher)) {
             paths.retain(path);
             watchers.retain(watcher);
             watchers.weigh(watcher, paths.get(path), 1);
-            if (!known) {
-                count++;
-            }
         }
-        return !known;
+        if (!known) {
+            count++;
+            pathCount += watched ? 0 : 1;
+            watchers.get(watcher).watchCounted(paths.get(path), 1);
+        }
     }
 
     void remove(int path, int watcher, WatchMode mode) {
-        if (in(mode).remove(path, watcher)) {
+        remove(path, watcher, in(mode));
+    }
+
+    private void remove(int path, int watcher, Relation relation) {
+        if (relation.remove(path, watcher)) {
+            pathCount -= hasPath(path) ? 0 : 1;
             removed(path, watcher);
         }
     }
@@ -86,21 +90,25 @@ final class WatchTable {
 
     /** The path's standard watches were fired: they are spent. */
     void removeStandard(int path) {
-        for (int watcher : standard.removePath(path)) {
+        int[] spent = standard.removePath(path);
+        pathCount -= spent.length == 0 || hasPath(path) ? 0 : 1;
+        for (int watcher : spent) {
             removed(path, watcher);
         }
     }
 
-    /** Takes out all of a watcher, in all modes. */
-    void removeWatcher(int watcher) {
+    /** Takes out up to {@code max} watches of a watcher, in any mode. Returns their number. */
+    int removeSome(int watcher, int max) {
+        int removed = 0;
         for (Relation relation : modes) {
-            if (relation.size() == 0) {
-                continue;
-            }
-            for (int path : relation.removeWatcher(watcher)) {
-                removed(path, watcher);
+            if (removed < max) {
+                for (int path : relation.pathsOf(watcher, 0, max - removed)) {
+                    remove(path, watcher, relation);
+                    removed++;
+                }
             }
         }
+        return removed;
     }
 
     /** Adds all watchers of exactly this path, in any mode, to {@code found}. */
@@ -141,28 +149,27 @@ final class WatchTable {
         }
     }
 
-    /** Adds to {@code found} which paths the watcher watches. */
-    void collectPaths(int watcher, IdBits found) {
+    /** Up to {@code max} of the watcher's paths from the id {@code least} on, ascending. */
+    int[] pathsOf(int watcher, int least, int max) {
+        return Stream.of(modes)
+                .flatMapToInt(relation -> IntStream.of(relation.pathsOf(watcher, least, max)))
+                .sorted()
+                .distinct()
+                .limit(max)
+                .toArray();
+    }
+
+    /** The path has got another id. */
+    void movePath(int from, int to) {
         for (Relation relation : modes) {
-            if (relation.size() != 0) {
-                for (int path : relation.pathsOf(watcher)) {
-                    found.add(path);
-                }
-            }
+            relation.movePath(from, to);
         }
     }
 
-    /** Adds all watches to a table with other ids. */
-    void copyTo(WatchTable other) {
-        for (int watcher = 0; watcher < watchers.end(); watcher++) {
-            for (WatchMode mode : WatchMode.values()) {
-                for (int path : in(mode).pathsOf(watcher)) {
-                    other.put(
-                            other.paths.intern(paths.get(path)),
-                            other.watchers.intern(watchers.get(watcher)),
-                            mode);
-                }
-            }
+    /** Frees the room for ids that no path has. */
+    void trimPaths() {
+        for (Relation relation : modes) {
+            relation.trimPaths(paths.end());
         }
     }
 
@@ -171,11 +178,7 @@ final class WatchTable {
         for (int id = 0; id < watchers.end(); id++) {
             connections += hasWatcher(id) ? 1 : 0;
         }
-        int watched = 0;
-        for (int id = 0; id < paths.end(); id++) {
-            watched += hasPath(id) ? 1 : 0;
-        }
-        return new WatchSummary(connections, watched, count);
+        return new WatchSummary(connections, pathCount, count);
     }
 
     private boolean hasWatcher(int id) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import zabra.protocol.Acl;
 import zabra.tree.Ranked;
 import zabra.tree.TreeListener;
@@ -18,7 +19,8 @@ import zabra.tree.acl.Acls;
  * read or write side; firing only from the one that holds the write side. An internal lock guards
  * the tables, because several readers register at once. It is not held while watchers are called,
  * so that a watcher may remove itself. The questions ({@link #count}, {@link #summary}, {@link
- * #forEachWatcher}, {@link #forEachPath}) need no tree lock.
+ * #forEachWatcher}) need no tree lock. Work on many watches holds the internal lock for one slice
+ * at a time.
  */
 public final class Watches implements TreeListener {
     private static final Watcher[] NOBODY = {};
@@ -26,7 +28,8 @@ public final class Watches implements TreeListener {
     /** Tables that never had more paths are not worth shrinking. */
     private static final int SHRINK_PATHS_MIN = 1 << 14;
 
-    private static final int WATCHERS_PER_LOCK = 1024;
+    /** So many watches or ids take less than a millisecond. */
+    static final int SLICE = 1024;
 
     // Watcher types on the wire.
     private static final int CHILDREN = 1;
@@ -39,10 +42,15 @@ public final class Watches implements TreeListener {
     private final EventFilter filter;
     private final ObjIntConsumer<EventType> fired;
     private final Object lock = new Object();
-    private PathIds paths = new PathIds();
-    private WatcherIds watchers = new WatcherIds();
-    private WatchTable data = new WatchTable(paths, watchers);
-    private WatchTable child = new WatchTable(paths, watchers);
+    private final PathIds paths = new PathIds();
+    private final WatcherIds watchers = new WatcherIds();
+    private final WatchTable data = new WatchTable(paths, watchers);
+    private final WatchTable child = new WatchTable(paths, watchers);
+
+    private boolean shrinking;
+
+    /** The listings in progress. They would miss a path that {@link #shrink} gives a lower id. */
+    private int listings;
 
     /** Scratch of the firing thread: whom the table at hand tells. */
     private final IdBits found = new IdBits();
@@ -178,39 +186,51 @@ public final class Watches implements TreeListener {
     }
 
     /**
-     * The connection is closed, and all its watches are removed. The caller must not register
-     * others for it, because nobody would remove them.
+     * Removes a slice of the watches of a closed connection. The caller must not register others
+     * for that connection, because nobody would remove them.
+     *
+     * @return whether the connection has no watches any more
      */
-    public void removeAll(Watcher watcher) {
+    public boolean removeSome(Watcher watcher) {
         synchronized (lock) {
             int id = watchers.find(watcher);
             if (id < 0) {
-                return;
+                return true;
             }
             watchers.retain(id); // So that the id stays while both tables are cleared.
-            data.removeWatcher(id);
-            child.removeWatcher(id);
+            child.removeSome(id, SLICE - data.removeSome(id, SLICE));
             watchers.release(id);
+            return watchers.get(id) == null;
         }
     }
 
     /**
-     * Makes the tables again if most of their room is unused. Only the firing thread, between
-     * transactions.
+     * Does a slice of freeing the room of the tables, if most of that room is unused. The paths
+     * move to low ids, and then the arrays are cut. Only the firing thread, between transactions.
+     *
+     * @return whether more slices are needed
      */
-    public void shrink() {
+    public boolean shrink() {
         synchronized (lock) {
-            if (paths.end() < SHRINK_PATHS_MIN || count() > paths.end() / 8) {
-                return;
+            shrinking |= paths.end() >= SHRINK_PATHS_MIN && paths.count() <= paths.end() / 8;
+            if (!shrinking || listings > 0) {
+                return shrinking;
             }
-            WatchTable oldData = data;
-            WatchTable oldChild = child;
-            paths = new PathIds();
-            watchers = new WatcherIds();
-            data = new WatchTable(paths, watchers);
-            child = new WatchTable(paths, watchers);
-            oldData.copyTo(data);
-            oldChild.copyTo(child);
+            for (int work = 0; work < SLICE && paths.count() < paths.end(); work++) {
+                int moved = paths.dropLast();
+                if (moved >= 0) {
+                    data.movePath(paths.end(), moved);
+                    child.movePath(paths.end(), moved);
+                    work += paths.uses(moved);
+                }
+            }
+            if (paths.count() == paths.end()) {
+                paths.trim();
+                data.trimPaths();
+                child.trimPaths();
+                shrinking = false;
+            }
+            return shrinking;
         }
     }
 
@@ -268,12 +288,12 @@ public final class Watches implements TreeListener {
      */
     public List<Ranked<Long>> longWatchLists(long bytesMin) {
         List<Ranked<Long>> found = new ArrayList<>();
-        for (int from = 0; ; from += WATCHERS_PER_LOCK) {
+        for (int from = 0; ; from += SLICE) {
             synchronized (lock) {
                 if (from >= watchers.end()) {
                     return found;
                 }
-                for (int id = from; id < Math.min(watchers.end(), from + WATCHERS_PER_LOCK); id++) {
+                for (int id = from; id < Math.min(watchers.end(), from + SLICE); id++) {
                     if (watchers.uses(id) > 0 && watchers.listBytes(id) >= bytesMin) {
                         found.add(
                                 new Ranked<>(watchers.get(id).sessionId(), watchers.listBytes(id)));
@@ -308,45 +328,15 @@ public final class Watches implements TreeListener {
     public void forEachWatcher(BiConsumer<Long, List<String>> consumer) {
         for (int id = 0; ; id++) {
             Watcher watcher;
-            List<String> watched = new ArrayList<>();
             synchronized (lock) {
                 if (id >= watchers.end()) {
                     return;
                 }
                 watcher = watchers.get(id);
-                IdBits ids = new IdBits();
-                data.collectPaths(id, ids);
-                for (int path = ids.next(0); path >= 0; path = ids.next(path + 1)) {
-                    watched.add(paths.get(path));
-                }
             }
+            List<String> watched = watcher == null ? List.of() : pathsOf(watcher, List.of(data));
             if (!watched.isEmpty()) {
                 consumer.accept(watcher.sessionId(), watched);
-            }
-        }
-    }
-
-    /**
-     * Hands each path watched in the data table and the sessions that watch it to {@code consumer},
-     * in the order of ids. Not one instant, as {@link #forEachWatcher}.
-     */
-    public void forEachPath(BiConsumer<String, List<Long>> consumer) {
-        for (int id = 0; ; id++) {
-            String path;
-            List<Long> sessions = new ArrayList<>();
-            synchronized (lock) {
-                if (id >= paths.end()) {
-                    return;
-                }
-                path = paths.get(id);
-                IdBits ids = new IdBits();
-                data.collect(id, ids);
-                for (int each = ids.next(0); each >= 0; each = ids.next(each + 1)) {
-                    sessions.add(watchers.get(each).sessionId());
-                }
-            }
-            if (!sessions.isEmpty()) {
-                consumer.accept(path, sessions);
             }
         }
     }
@@ -358,17 +348,36 @@ public final class Watches implements TreeListener {
 
     /** The paths that one connection watches, once for each table. */
     public List<String> pathsOf(Watcher watcher) {
-        synchronized (lock) {
-            int id = watchers.find(watcher);
-            List<String> watched = new ArrayList<>();
-            for (WatchTable table : id < 0 ? List.<WatchTable>of() : List.of(data, child)) {
-                IdBits ids = new IdBits();
-                table.collectPaths(id, ids);
-                for (int path = ids.next(0); path >= 0; path = ids.next(path + 1)) {
-                    watched.add(paths.get(path));
-                }
+        return pathsOf(watcher, List.of(data, child));
+    }
+
+    private List<String> pathsOf(Watcher watcher, List<WatchTable> tables) {
+        List<String> watched = new ArrayList<>();
+        countListing(1);
+        try {
+            tables.forEach(table -> addPaths(watcher, table, watched));
+        } finally {
+            countListing(-1);
+        }
+        return watched;
+    }
+
+    private void addPaths(Watcher watcher, WatchTable table, List<String> watched) {
+        for (int least = 0; least >= 0; ) {
+            List<String> slice;
+            synchronized (lock) {
+                int id = watchers.find(watcher);
+                int[] ids = id < 0 ? new int[0] : table.pathsOf(id, least, SLICE);
+                slice = IntStream.of(ids).mapToObj(paths::get).toList();
+                least = ids.length == SLICE ? ids[SLICE - 1] + 1 : -1;
             }
-            return watched;
+            watched.addAll(slice);
+        }
+    }
+
+    private void countListing(int change) {
+        synchronized (lock) {
+            listings += change;
         }
     }
 
@@ -387,14 +396,19 @@ public final class Watches implements TreeListener {
      * passes on a sample with the same total.
      */
     public void sample(int max, ObjIntConsumer<String> consumer) {
-        synchronized (lock) {
-            int step = Math.max(1, Math.ceilDiv(count(), max));
-            int sum = 0;
-            for (int id = 0; id < paths.end(); id++) {
-                sum += paths.uses(id);
-                if (sum >= step) {
-                    consumer.accept(paths.get(id), sum - sum % step);
-                    sum %= step;
+        int step = Math.max(1, Math.ceilDiv(count(), max));
+        int sum = 0;
+        for (int from = 0; ; from += SLICE) {
+            synchronized (lock) {
+                if (from >= paths.end()) {
+                    return;
+                }
+                for (int id = from; id < Math.min(paths.end(), from + SLICE); id++) {
+                    sum += paths.uses(id);
+                    if (sum >= step) {
+                        consumer.accept(paths.get(id), sum - sum % step);
+                        sum %= step;
+                    }
                 }
             }
         }

@@ -176,7 +176,7 @@ class PreparerCreateTest {
         assertThat(create(OpCode.CREATE_CONTAINER, "/c", Acl.OPEN, 1)).isEqualTo(ErrorCode.OK);
         assertThat(create(OpCode.CREATE2, "/e", Acl.OPEN, 1)).isEqualTo(ErrorCode.OK);
         leader.applyAll();
-        assertThat(leader.tree.containers()).containsExactly("/c");
+        assertThat(leader.tree.containersAfter("", 10)).containsExactly("/c");
         assertThat(leader.tree.ephemerals(Leader.SESSION)).containsExactly("/e");
         assertThat(leader.stat("/e").ephemeralOwner()).isEqualTo(Leader.SESSION);
     }

@@ -50,8 +50,18 @@ class IntSetTest {
 
     private static void assertSame(IntSet set, NavigableSet<Integer> model) {
         assertThat(set.size()).isEqualTo(model.size());
-        int[] copy = new int[set.size()];
-        set.copyTo(copy);
-        assertThat(copy).isEqualTo(model.stream().mapToInt(Integer::intValue).toArray());
+        assertThat(set.values(0, Integer.MAX_VALUE))
+                .isEqualTo(model.stream().mapToInt(Integer::intValue).toArray());
+        Random random = new Random(model.size());
+        for (int i = 0; i < 50; i++) {
+            int least = random.nextInt(model.isEmpty() ? 10 : model.last() + 10);
+            int max = 1 + random.nextInt(100);
+            assertThat(set.values(least, max))
+                    .isEqualTo(
+                            model.tailSet(least).stream()
+                                    .limit(max)
+                                    .mapToInt(Integer::intValue)
+                                    .toArray());
+        }
     }
 }

@@ -58,6 +58,14 @@ class PathIdsTest {
                 ids.release(known);
                 model.remove(path);
             }
+            if (step % 3 == 0 && ids.count() < ids.end()) {
+                int moved = ids.dropLast();
+                if (moved >= 0) {
+                    assertThat(model.put(ids.get(moved), moved)).isEqualTo(ids.end());
+                }
+            } else if (step % 500 == 1) {
+                ids.trim();
+            }
             assertThat(ids.count()).isEqualTo(model.size());
             assertThat(ids.end()).isLessThanOrEqualTo(2_000);
         }

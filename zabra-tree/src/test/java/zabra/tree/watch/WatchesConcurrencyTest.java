@@ -52,7 +52,9 @@ class WatchesConcurrencyTest {
                 watches.addChild("/p" + path, stays, WatchMode.STANDARD);
                 watches.match("/p" + (path / 2), goes, 3, true);
             }
-            watches.removeAll(goes);
+            for (boolean done = false; !done; ) {
+                done = watches.removeSome(goes);
+            }
         }
     }
 }

@@ -56,7 +56,7 @@ class WatchesModelTest {
                     data.add(new Key(who, path, WatchMode.PERSISTENT_RECURSIVE));
                 }
                 case 8 -> {
-                    watches.removeAll(watcher);
+                    assertThat(watches.removeSome(watcher)).isTrue();
                     data.removeIf(k -> k.watcher == who);
                     child.removeIf(k -> k.watcher == who);
                 }
@@ -69,6 +69,8 @@ class WatchesModelTest {
             }
             assertThat(watches.count()).isEqualTo(pairs(data) + pairs(child));
             assertThat(watches.summary().watches()).isEqualTo(pairs(data));
+            assertThat(watches.summary().paths())
+                    .isEqualTo(data.stream().map(Key::path).distinct().count());
         }
     }
 

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 
@@ -267,8 +270,8 @@ class WatchesTest {
             watches.addPersistent("/x" + i, a, WatchMode.PERSISTENT);
         }
         watches.addData("/x5", b, WatchMode.STANDARD);
-        watches.removeAll(a);
-        watches.removeAll(a);
+        removeAll(a);
+        assertThat(watches.removeSome(a)).isTrue();
         assertThat(watches.count()).isEqualTo(1);
         set("/x5", 1);
         assertThat(journal).containsExactly("b NODE_DATA_CHANGED /x5 1");
@@ -282,7 +285,7 @@ class WatchesTest {
                     @Override
                     public void event(EventType type, String path, long zxid) {
                         heard.add(type + " " + path);
-                        watches.removeAll(this);
+                        watches.removeSome(this);
                     }
 
                     @Override
@@ -331,12 +334,6 @@ class WatchesTest {
         assertThat(byWatcher).containsOnlyKeys(10L, 11L);
         assertThat(byWatcher.get(10L)).containsExactly("/x");
         assertThat(byWatcher.get(11L)).containsExactlyInAnyOrder("/", "/x");
-
-        Map<String, List<Long>> byPath = new LinkedHashMap<>();
-        watches.forEachPath(byPath::put);
-        assertThat(byPath).containsOnlyKeys("/x", "/");
-        assertThat(byPath.get("/x")).containsExactly(10L, 11L);
-        assertThat(byPath.get("/")).containsExactly(11L);
     }
 
     @Test
@@ -346,5 +343,66 @@ class WatchesTest {
         assertThatThrownBy(() -> watches.addPersistent("/x", a, WatchMode.STANDARD))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThat(watches.count()).isZero();
+    }
+
+    /** Returns the most watches that one call has removed. */
+    private int removeAll(Watcher watcher) {
+        int most = 0;
+        for (boolean done = false; !done; ) {
+            int before = watches.count();
+            done = watches.removeSome(watcher);
+            most = Math.max(most, before - watches.count());
+        }
+        return most;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3_000, 30_000})
+    void manyWatchesAreListedAndRemovedInSlices(int count) {
+        List<WatchMode> modes = List.of(WatchMode.values());
+        List<String> paths = IntStream.range(0, count).mapToObj(i -> "/x" + i).toList();
+        for (int i = 0; i < count; i++) {
+            watches.addData(paths.get(i), a, modes.get(i % 3));
+            watches.addData(paths.get(i), a, modes.get(i % 2));
+            watches.addChild(paths.get(i), a, WatchMode.STANDARD);
+        }
+        List<String> listed = new ArrayList<>();
+        watches.forEachWatcher((_, own) -> listed.addAll(own));
+        assertThat(listed).isEqualTo(paths);
+        assertThat(watches.pathsOf(a)).hasSize(2 * count);
+
+        assertThat(removeAll(a)).isEqualTo(Watches.SLICE);
+        assertThat(watches.summary()).isEqualTo(new WatchSummary(0, 0, 0));
+        assertThat(watches.heapBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20_000, 200_000})
+    void theTablesShrinkInSlicesWhileWatchesComeAndFire(int count) {
+        List<String> kept = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            watches.addData("/x" + i, a, WatchMode.STANDARD);
+            if (i % 10 == 0) {
+                watches.addPersistent("/x" + i, b, WatchMode.PERSISTENT);
+                kept.add("/x" + i);
+            }
+        }
+        assertThat(watches.shrink()).isFalse();
+        removeAll(a);
+        int slices = 0;
+        while (watches.shrink()) {
+            watches.addData("/new", a, WatchMode.STANDARD);
+            set("/new", ++slices);
+        }
+        assertThat(slices).isGreaterThan(count / Watches.SLICE * 8 / 10);
+        assertThat(a.take()).hasSize(slices);
+        assertThat(watches.shrink()).isFalse();
+
+        assertThat(watches.summary()).isEqualTo(new WatchSummary(1, kept.size(), kept.size()));
+        kept.forEach(path -> set(path, 1));
+        assertThat(b.take())
+                .isEqualTo(kept.stream().map(path -> "NODE_DATA_CHANGED " + path + " 1").toList());
+        removeAll(b);
+        assertThat(watches.heapBytes()).isZero();
     }
 }

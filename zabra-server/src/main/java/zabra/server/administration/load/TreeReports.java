@@ -100,7 +100,7 @@ public record TreeReports(Peer peer, SessionControl sessions) {
         if (client.isEmpty() && timeout == null) {
             return Optional.empty();
         }
-        List<String> ephemerals = peer.readTree(tree -> tree.ephemerals(sessionId));
+        List<String> ephemerals = peer.listEphemerals(sessionId);
         return Optional.of(
                 new Reports.Session(
                         Client.of(client.orElse(ClientInfo.unknown(sessionId))),

@@ -237,7 +237,7 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public List<String> ephemeralPaths(long sessionId) {
-        return peer.readTree(tree -> tree.ephemerals(sessionId));
+        return peer.listEphemerals(sessionId);
     }
 
     /** The ACL of the root znode. */
@@ -310,7 +310,16 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public Map<Long, List<String>> ephemeralPathsBySession() {
-        return list("ephemerals", peer.tree()::forEachEphemeralOwner);
+        return list("ephemerals", this::forEachEphemeralOwner);
+    }
+
+    private void forEachEphemeralOwner(BiConsumer<Long, List<String>> consumer) {
+        for (long session : peer.readTree(DataTree::ephemeralOwners).stream().sorted().toList()) {
+            List<String> paths = peer.listEphemerals(session);
+            if (!paths.isEmpty()) {
+                consumer.accept(session, paths);
+            }
+        }
     }
 
     /**
@@ -319,17 +328,15 @@ public final class LiveServerStatus implements ServerStatus {
     private Map<Long, List<String>> list(
             String what, Consumer<BiConsumer<Long, List<String>>> bySession) {
         AtomicLong room = new AtomicLong(peer.budget().replyBytesMax());
-        return peer.readTree(_ -> {
-            Map<Long, List<String>> all = new HashMap<>();
-            bySession.accept((session, paths) -> {
-                if (room.addAndGet(-REPORT_COPIES * paths.stream().mapToLong(HeapBytes::of).sum())
-                        < 0) {
-                    throw new ReportTooLargeException(what);
-                }
-                all.put(session, paths);
-            });
-            return all;
+        Map<Long, List<String>> all = new HashMap<>();
+        bySession.accept((session, paths) -> {
+            if (room.addAndGet(-REPORT_COPIES * paths.stream().mapToLong(HeapBytes::of).sum())
+                    < 0) {
+                throw new ReportTooLargeException(what);
+            }
+            all.put(session, paths);
         });
+        return all;
     }
 
     @Override
