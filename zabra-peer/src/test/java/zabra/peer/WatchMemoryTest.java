@@ -3,10 +3,13 @@ package zabra.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
@@ -148,5 +151,89 @@ final class WatchMemoryTest {
         harness.pass(1000);
         assertThat(writer.transport.aborted).isTrue();
         assertThat(harness.limits).containsExactly(Limit.WATCHER);
+    }
+
+    /** Sets watches until the server refuses one. */
+    private PeerHarness.Client leak() {
+        PeerHarness.Client leaker = harness.connect();
+        for (int i = 0; !leaker.errors().contains(ErrorCode.SYSTEMERROR); i++) {
+            exists(leaker, "/leaked-" + "n".repeat(1_000) + i);
+        }
+        harness.pass(1000);
+        return leaker;
+    }
+
+    /**
+     * Creates znodes until they take this part of the stored part. Returns the errors.
+     *
+     * @param watcher a client whose socket closes if the server disconnects that client
+     */
+    private Set<ErrorCode> growTreeTo(int percent, PeerHarness.Client watcher) {
+        boolean closed = false;
+        long bytes = harness.peer.budget().limits().storedBytesMax() * percent / 100;
+        Set<ErrorCode> errors = new HashSet<>();
+        while (harness.used(MemoryKind.TREE) < bytes && !errors.contains(ErrorCode.SYSTEMERROR)) {
+            writer.create(1, "/n" + harness.peer.tree().lastZxid(), "x".repeat(50_000));
+            harness.pass(2);
+            errors.addAll(writer.errors());
+            if (watcher.transport.aborted && !closed) {
+                watcher.connection.onClosed();
+                closed = true;
+            }
+        }
+        return errors;
+    }
+
+    @Test
+    void aLeakOfWatchesStopsNoCreate() {
+        growTreeTo(50, writer);
+        PeerHarness.Client leaker = leak();
+        writer.create(1, "/lock", "");
+        harness.pass(2);
+        assertThat(writer.errors()).containsExactly(ErrorCode.OK);
+        assertThat(leaker.transport.aborted).isFalse();
+
+        assertThat(growTreeTo(90, leaker)).containsExactly(ErrorCode.OK);
+        assertThat(leaker.transport.aborted).isTrue();
+    }
+
+    @Test
+    void aLeakOfWatchesKeepsNoTreeFull() {
+        long stored = harness.peer.budget().limits().storedBytesMax();
+        Account others = harness.peer.budget().of(MemoryKind.IDENTITIES);
+        others.add(stored);
+        harness.pass(2);
+        assertThat(harness.peer.replica().isFull()).isTrue();
+        PeerHarness.Client leaker = harness.connect();
+        for (int i = 0; i < 5; i++) {
+            exists(leaker, LONG + i);
+        }
+        // Without the leak, 6 % would be free now.
+        others.add(-stored * 6 / 100 - harness.peer.budget().storedBytes() + stored);
+        harness.pass(2);
+        assertThat(harness.peer.replica().isFull()).isFalse();
+        assertThat(leaker.transport.aborted).isTrue();
+    }
+
+    @Test
+    void aLeakOfWatchesLeavesRoomForTheManyWatchesOfAnotherClient() {
+        PeerHarness.Client leaker = leak();
+        for (int i = 0; i < 16_000; i++) {
+            exists(writer, "/cached" + i);
+        }
+        harness.run();
+        assertThat(writer.errors()).containsOnly(ErrorCode.NONODE);
+        assertThat(leaker.transport.aborted).isTrue();
+    }
+
+    @Test
+    void aFullTreeDisconnectsNoClientWithAUsualNumberOfWatches() {
+        PeerHarness.Client cache = harness.connect();
+        for (int i = 0; i < 2_000; i++) {
+            exists(cache, "/cached" + i);
+        }
+        assertThat(growTreeTo(200, cache)).contains(ErrorCode.SYSTEMERROR);
+        harness.pass(1000);
+        assertThat(cache.transport.aborted).isFalse();
     }
 }

@@ -137,6 +137,23 @@ final class CapacityWarningsTest {
         warnsBeforeARefusal("watchMemory", i -> watch(longName(i)), i -> unwatch(longName(i)));
     }
 
+    @Test
+    void aLeakOfWatchesNamesItsClientAndNotTheTree() throws IOException {
+        for (int i = 0; i < 30; i++) {
+            client.create("/" + i, "x".repeat(300_000));
+        }
+        int watches = 0;
+        while (watch(longName(watches)) == 0) {
+            watches++;
+        }
+        assertThat(client.create("/lock", EPHEMERAL)).isZero();
+        assertThat(subjects("treeMemory", true)).isEmpty();
+        assertThat(client.get("/zookeeper/zabra/facts"))
+                .containsPattern(
+                        "The watches, of which the client 127.0.0.1:\\d+ has the most, take")
+                .doesNotContain(session());
+    }
+
     private interface Step {
         /** Returns the error of the reply. */
         int run(int number) throws IOException;

@@ -284,7 +284,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "the memory for watches is nearly full",
-            "Remove watches, or give the server more heap with ZK_SERVER_HEAP."),
+            "Restart that client if it leaks watches. Otherwise give the server more heap with"
+                    + " ZK_SERVER_HEAP."),
     CAPACITY_TREE_MEMORY(
             "capacity-tree-memory",
             Scope.STATUS,

@@ -407,6 +407,10 @@ public final class ClientConnection implements ClientHandle.Connection {
 
     @Override
     public void disconnect(Limit limit) {
+        // The replica repeats its request until it has removed the connection's watches.
+        if (state() == ConnectionState.CLOSED) {
+            return;
+        }
         scheduler.context.events.limitReached(limit, remoteAddress());
         load.ended(
                 EndedSessions.Reason.EXPIRED,

@@ -197,6 +197,9 @@ public final class ReadExecutor {
         boolean room = watchLimit.hasRoom(watcher, bytes);
         if (!room) {
             events.limitReached(otherwise, watcher.remoteAddress());
+        } else if (watchLimit.toDisconnect() instanceof ClientHandle greedy) {
+            // Reads do not wake the replica, which would notice this only at its next tick.
+            greedy.disconnect(Limit.WATCHER);
         }
         return room;
     }

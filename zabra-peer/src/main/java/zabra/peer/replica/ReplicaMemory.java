@@ -18,6 +18,7 @@ import zabra.peer.port.PeerPorts;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.Preparer;
+import zabra.tree.watch.Watcher;
 import zabra.tree.watch.Watches;
 
 /**
@@ -296,7 +297,14 @@ public final class ReplicaMemory {
     private void decideOnGrowth() {
         long stored = budget.storedBytes();
         long max = limits.storedBytesMax();
-        boolean full = stored >= (storeFull ? max / 100 * ROOM_PERCENT : max);
+        long fullBytes = storeFull ? max / 100 * ROOM_PERCENT : max;
+        boolean full = stored >= fullBytes;
+        if (full) {
+            // A greedy watcher leaves before any create is refused.
+            disconnect(watchLimit.greedy());
+            long borrowing = stored - watchLimit.borrowedBytesMax();
+            full = Math.max(watchLimit.storedBytesWithoutGreedy(), borrowing) >= fullBytes;
+        }
         if (full != storeFull) {
             storeFull = full;
             ports.events().storeFull(full, stored, max);
@@ -324,6 +332,13 @@ public final class ReplicaMemory {
         checking = false;
         for (Mailbox lane : lanes) {
             checking |= lane.checkSlowClients(eventBytesMax, lanes.size());
+        }
+    }
+
+    /** Does nothing for null. */
+    private static void disconnect(Watcher watcher) {
+        if (watcher instanceof ClientHandle connection) {
+            connection.disconnect(Limit.WATCHER);
         }
     }
 

@@ -10,6 +10,7 @@ import zabra.network.timer.PeriodicTask;
 import zabra.network.tls.Certificates;
 import zabra.peer.Peer;
 import zabra.peer.limits.MemoryBudget;
+import zabra.peer.limits.WatchLimit;
 import zabra.peer.port.Clock;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.DataFiles;
@@ -77,7 +78,9 @@ public final class CapacityMonitor implements AutoCloseable {
                                         tree, requestBytesMax, config.get().tree().prepare()));
         znodes = measured;
         all.addAll(measured);
-        all.add(TreeCapacity.memory(budget.storedBytes(), budget.limits().storedBytesMax()));
+        // The tree takes the memory of a greedy watcher when the tree needs that memory.
+        long stored = new WatchLimit(peer.watches(), budget).storedBytesWithoutGreedy();
+        all.add(TreeCapacity.memory(stored, budget.limits().storedBytesMax()));
         all.addAll(sessions.measure(requestBytesMax));
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
         certificates

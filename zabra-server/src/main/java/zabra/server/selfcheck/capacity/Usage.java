@@ -12,9 +12,9 @@ import zabra.server.telemetry.status.CapacityWarning;
  *
  * @param subject a very long one is cut
  * @param limit 0 if it could not be measured, which counts as full
- * @param isPublic whether the warning for everybody names the subject
+ * @param startForAll begins the sentence of the warning that everybody may see
  */
-public record Usage(CapacityKind kind, String subject, long used, long limit, boolean isPublic) {
+public record Usage(CapacityKind kind, String subject, long used, long limit, String startForAll) {
     public static final double WARNING_SHARE = 0.8;
 
     /** Reports have so many subjects of each kind. */
@@ -32,11 +32,11 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, bo
     }
 
     Usage(CapacityKind kind, String subject, long used, long limit) {
-        this(kind, subject, used, limit, false);
+        this(kind, subject, used, limit, kind.unnamed);
     }
 
     Usage namedForAll() {
-        return new Usage(kind, subject, used, limit, true);
+        return new Usage(kind, subject, used, limit, namedStart());
     }
 
     static String session(long sessionId) {
@@ -53,7 +53,11 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, bo
 
     /** One sentence that names the subject. Control characters are escaped. */
     public String message() {
-        return sentence(kind.named.formatted(Printable.line(subject)));
+        return sentence(namedStart());
+    }
+
+    private String namedStart() {
+        return kind.named.formatted(Printable.line(subject));
     }
 
     private String sentence(String start) {
@@ -72,11 +76,7 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, bo
 
     CapacityWarning forAll() {
         return new CapacityWarning(
-                kind.id,
-                share(),
-                isPublic ? message() : sentence(kind.unnamed),
-                kind.advice(),
-                kind.isReplicated());
+                kind.id, share(), sentence(startForAll), kind.advice(), kind.isReplicated());
     }
 
     Reports.Usage row() {
