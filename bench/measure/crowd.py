@@ -10,6 +10,8 @@ from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, field
 
 EVENT_XID, PING_XID = -1, -2
+# A connection drops the reply to a request with this xid.
+UNAWAITED_XID = 2
 PING = struct.pack(">ii", PING_XID, 11)
 EXISTS_ROOT = struct.pack(">iii", 1, 3, 1) + b"/\0"
 # The Java client divides the session timeout by the number of servers for one attempt.
@@ -54,6 +56,8 @@ class Connection(asyncio.Protocol):
         self.has_session = True
         if xid == EVENT_XID:
             self.event.set()
+        elif xid == UNAWAITED_XID:
+            return
         elif self.reply and not self.reply.done() and (xid != PING_XID or self.asked == PING):
             self.reply.set_result(frame)
 

@@ -24,8 +24,8 @@ CREATE, GET_DATA, SET_DATA, GET_CHILDREN = 1, 4, 5, 8
 OPEN_ACL = struct.pack(">iii5si6s", 1, 31, 5, b"world", 6, b"anyone")
 
 
-def request(operation: int, path: str, rest: bytes) -> bytes:
-    return struct.pack(">iii", 1, operation, len(path)) + path.encode() + rest
+def request(operation: int, path: str, rest: bytes, xid: int = 1) -> bytes:
+    return struct.pack(">iii", xid, operation, len(path)) + path.encode() + rest
 
 
 def create(path: str, flags: int = 0) -> bytes:
