@@ -143,6 +143,22 @@ final class ReplyMemoryTest {
     }
 
     @Test
+    void aClientThatDoesNotReadItsLastRepliesIsDisconnected() {
+        writer.transport.full = true;
+        writer.create(1, "/b", text());
+        writer.getData(2, "/b", false);
+        writer.request(3, OpCode.CLOSE_SESSION, _ -> {});
+        harness.pass(0);
+        for (int i = 0; i < 1000 && !writer.transport.closed; i++) {
+            writer.readOnce();
+        }
+        assertThat(outputBytes()).isPositive();
+        harness.pass(SlowClients.STALLED_MILLIS);
+        assertThat(writer.transport.aborted).isTrue();
+        assertThat(outputBytes()).isZero();
+    }
+
+    @Test
     void aLongListArrivesWhole() {
         writer.create(1, "/p", "");
         List<String> names = IntStream.range(0, 1500).mapToObj(i -> "é".repeat(400) + i).toList();

@@ -60,6 +60,9 @@ public final class ClientConnection implements ClientHandle.Connection {
     /** The client sends no more, so the connection ends when no request is in flight. */
     private boolean inputEnded;
 
+    /** Whether the output is dropped. A CLOSED connection may still have its last replies. */
+    private boolean released;
+
     public ClientConnection(Lane scheduler, Transport transport) {
         ConnectionContext context = scheduler.context;
         this.scheduler = scheduler;
@@ -407,8 +410,8 @@ public final class ClientConnection implements ClientHandle.Connection {
 
     @Override
     public void disconnect(Limit limit) {
-        // The replica repeats its request until it has removed the connection's watches.
-        if (state() == ConnectionState.CLOSED) {
+        // The replica asks again and again until the connection's watches are removed.
+        if (released) {
             return;
         }
         scheduler.context.events.limitReached(limit, remoteAddress());
@@ -484,6 +487,7 @@ public final class ClientConnection implements ClientHandle.Connection {
     }
 
     private void release() {
+        released = true;
         // The replica may remove the watches of a closed connection before this batch ends.
         lane.scratch.watches.register();
         output.clear();
