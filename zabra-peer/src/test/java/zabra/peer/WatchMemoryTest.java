@@ -236,4 +236,52 @@ final class WatchMemoryTest {
         harness.pass(1000);
         assertThat(cache.transport.aborted).isFalse();
     }
+
+    @Test
+    void aLeakStopsNoCreateIfItsClientClosesTheSessionAndReadsNothing() {
+        growTreeTo(50, writer);
+        PeerHarness.Client leaker = leak();
+        leaker.transport.full = true;
+        leaker.request(2, OpCode.CLOSE_SESSION, _ -> {});
+        harness.pass(2);
+        assertThat(growTreeTo(90, leaker)).containsExactly(ErrorCode.OK);
+    }
+
+    private PeerHarness.Client cache(String prefix, int watches) {
+        PeerHarness.Client cache = harness.connect();
+        IntStream.range(0, watches).forEach(i -> exists(cache, prefix + i));
+        harness.pass(2);
+        return cache;
+    }
+
+    /** Charges other memory, until this percentage of the stored part is in use. */
+    private void fillTo(int percent) {
+        long bytes = harness.peer.budget().limits().storedBytesMax() * percent / 100;
+        Account others = harness.peer.budget().of(MemoryKind.IDENTITIES);
+        others.add(bytes - harness.peer.budget().storedBytes());
+        harness.pass(2);
+    }
+
+    @Test
+    void noSecondClientIsDisconnectedWhileTheWatchesOfTheFirstAreRemoved() {
+        PeerHarness.Client first = cache("/a", 10_500);
+        PeerHarness.Client second = cache("/b", 10_000);
+        fillTo(102);
+        assertThat(first.transport.aborted).isTrue();
+        // Each turn has time for only one slice.
+        harness.millisPerReading = 5;
+        first.connection.onClosed();
+        harness.pass(2);
+        assertThat(harness.peer.watches().count()).isEqualTo(10_000);
+        assertThat(second.transport.aborted).isFalse();
+    }
+
+    @Test
+    void aTreeThatIsFullWithoutAnyWatchesDisconnectsNobodyWithinTheLimitOfWatches() {
+        fillTo(101);
+        PeerHarness.Client cache = cache("/cached", 4_500);
+        harness.pass(1000);
+        assertThat(cache.errors()).containsOnly(ErrorCode.NONODE);
+        assertThat(cache.transport.aborted).isFalse();
+    }
 }

@@ -518,6 +518,7 @@ public final class Replica implements ReplicaInbox {
                 treeLock.unlockRead(stamp);
             }
         }
+        memory.setRemovingWatches(!closed.isEmpty());
     }
 
     /** Deletes the ephemerals of sessions that the recovered state does not know. */

@@ -110,6 +110,7 @@ public final class ReplicaMemory {
     private boolean checking;
     private boolean compacting;
     private boolean shrinkingWatches;
+    private boolean removingWatches;
     private boolean snapshotTooLarge;
 
     /** Nothing is applied until events take no more than this; the largest number if they fit. */
@@ -183,6 +184,11 @@ public final class ReplicaMemory {
     /** Whether this server makes transactions. */
     void setPrimary(boolean is) {
         primary = is;
+    }
+
+    /** Whether closed connections still have watches, whose memory will be free soon. */
+    void setRemovingWatches(boolean is) {
+        removingWatches = is;
     }
 
     boolean mayPropose() {
@@ -299,8 +305,8 @@ public final class ReplicaMemory {
         long max = limits.storedBytesMax();
         long fullBytes = storeFull ? max / 100 * ROOM_PERCENT : max;
         boolean full = stored >= fullBytes;
-        if (full) {
-            // A greedy watcher leaves before any create is refused.
+        if (full && stored - budget.of(MemoryKind.WATCHES).used() < fullBytes) {
+            // The watches fill the stored part, so a greedy connection must go before creates fail.
             disconnect(watchLimit.greedy());
             long borrowing = stored - watchLimit.borrowedBytesMax();
             full = Math.max(watchLimit.storedBytesWithoutGreedy(), borrowing) >= fullBytes;
@@ -335,9 +341,9 @@ public final class ReplicaMemory {
         }
     }
 
-    /** Does nothing for null. */
-    private static void disconnect(Watcher watcher) {
-        if (watcher instanceof ClientHandle connection) {
+    /** Does nothing for null, or while the removal of other watches may free enough memory. */
+    private void disconnect(Watcher watcher) {
+        if (!removingWatches && watcher instanceof ClientHandle connection) {
             connection.disconnect(Limit.WATCHER);
         }
     }
