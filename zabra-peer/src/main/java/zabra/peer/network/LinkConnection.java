@@ -60,6 +60,8 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     private long learner = -1;
 
     private boolean acceptsLong;
+
+    /** From the introduction of a member that runs ZooKeeper until {@link #noteCompleteJoin}. */
     private boolean joinsAsZooKeeper;
 
     /** Receives the bytes of a state; null if none is being received. */
@@ -173,6 +175,15 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                 port.joinOverflows().merge(learner, 1, Integer::sum);
             }
             wire.close();
+        }
+        noteCompleteJoin();
+    }
+
+    /** Does not wait for the end of the link, because the member may return before that end. */
+    private void noteCompleteJoin() {
+        if (joinsAsZooKeeper && !output.backlog().isJoining()) {
+            joinsAsZooKeeper = false;
+            port.joinOverflows().remove(learner);
         }
     }
 
@@ -372,9 +383,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     public void closed() {
         deliver();
         heartbeats.stop();
-        if (joinsAsZooKeeper && !output.backlog().isJoining()) {
-            port.joinOverflows().remove(learner);
-        }
+        noteCompleteJoin();
         output.release();
         if (state != null) {
             state.end();
