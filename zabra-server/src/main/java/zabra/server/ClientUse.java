@@ -29,7 +29,7 @@ public final class ClientUse {
         return loops.stats().stream().mapToLong(lane -> lane.operations(op)).sum();
     }
 
-    /** Whether any client has a session at this server, or at another one of its ensemble. */
+    /** Whether this server knows any session. It does not know the local sessions of others. */
     public boolean hasSessions() {
         return peer.budget().of(MemoryKind.SESSIONS).used() > 0;
     }

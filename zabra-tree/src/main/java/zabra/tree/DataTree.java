@@ -343,7 +343,9 @@ public final class DataTree {
         return sessionsView;
     }
 
-    /** Up to {@code max} containers that follow the path, in path order. All paths follow "". */
+    /**
+     * Up to {@code max} containers that follow the path, in path order. "" gives the first ones.
+     */
     public List<String> containersAfter(String path, int max) {
         return state.owners.containersAfter(path, max);
     }

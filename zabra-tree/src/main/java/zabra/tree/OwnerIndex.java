@@ -18,7 +18,7 @@ import zabra.protocol.JuteWriter;
 
 /**
  * The paths of ephemerals by session, of containers, and of TTL nodes. The sets are sorted, so a
- * reader can take a slice of paths, and continue behind that slice after the tree has changed.
+ * reader can take a slice of paths, and continue after that slice even if the tree has changed.
  */
 final class OwnerIndex {
     /** An entry of a set, and its places in the lists that closing a session makes. */

@@ -284,8 +284,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "the memory for watches is nearly full",
-            "Restart that client if it leaks watches. Otherwise give the server more heap with"
-                    + " ZK_SERVER_HEAP."),
+            "Restart the client with the most watches if it leaks them. Otherwise give the server"
+                    + " more heap with ZK_SERVER_HEAP."),
     CAPACITY_TREE_MEMORY(
             "capacity-tree-memory",
             Scope.STATUS,

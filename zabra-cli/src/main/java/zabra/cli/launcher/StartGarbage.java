@@ -24,10 +24,10 @@ final class StartGarbage {
     /** With more heap in use, a full collection could pause the server noticeably. */
     private static final long USED_BYTES_MAX = 64 << 20;
 
-    /** The server is short of CPU if it does not get this much CPU time in three times as long. */
+    /** The server is short of CPU if this much computing takes over three times as long. */
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
 
-    /** What the decision depends on. */
+    /** What {@link #awaitMoment} asks about the running server. */
     interface Server {
         /** Waits, and returns false if the server has ended. */
         boolean runsAfter(int seconds);
@@ -106,7 +106,7 @@ final class StartGarbage {
             return clients.hasSessions();
         }
 
-        /** Computes for a moment. That shows a quota as well as a busy machine. */
+        /** Times a short computation, which both a CPU quota and a busy machine slow down. */
         @Override
         public boolean isShortOfCpu() {
             ThreadMXBean threads = ManagementFactory.getThreadMXBean();

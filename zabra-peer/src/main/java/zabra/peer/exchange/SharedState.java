@@ -34,7 +34,7 @@ public record SharedState(
 
     /**
      * The ephemerals of a session, in path order. Takes the tree lock for one slice at a time, so
-     * the caller must not hold that lock, and the list is not of one instant.
+     * the caller must not hold that lock, and the list may miss concurrent changes.
      */
     public List<String> listEphemerals(long sessionId) {
         List<String> all = new ArrayList<>();

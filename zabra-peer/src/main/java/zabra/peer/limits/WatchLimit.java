@@ -15,7 +15,7 @@ public final class WatchLimit {
     private static final int MODEST_BYTES = 64 << 10;
     private static final int GREEDY_PARTS = 32;
 
-    /** One connection leaves an eighth of the room that it could take. */
+    /** A connection may take all but an eighth of the room that the others leave. */
     private static final int ROOM_PARTS = 8;
 
     private final Watches watches;
@@ -49,7 +49,8 @@ public final class WatchLimit {
             // The limit can fall faster than a greedy connection is closed.
             return -free <= 2 * reserveBytes || toDisconnect() != null;
         }
-        // A connection with far more watches will have to make room.
+        // This connection may exceed the limit if a greedy one has over twice its watches. The
+        // greedy connection is then disconnected.
         return all > 2 * own && -free <= borrowedBytesMax() && bytesOfGreedy() > 2 * own;
     }
 
@@ -82,7 +83,7 @@ public final class WatchLimit {
         return greedy == null ? 0 : watches.heapBytes(greedy);
     }
 
-    /** So much of a greedy connection's memory may be used before its watches are gone. */
+    /** How far the tree or the watches may exceed their limit until a greedy connection ends. */
     public long borrowedBytesMax() {
         return 4 * reserveBytes;
     }

@@ -170,7 +170,7 @@ final class QuorumPort {
         }
     }
 
-    /** By the number of a member that runs ZooKeeper: see {@link JoinBacklog#begin}. */
+    /** For each member that runs ZooKeeper, the overflows since its last complete join. */
     Map<Long, Integer> joinOverflows() {
         return joinOverflows;
     }

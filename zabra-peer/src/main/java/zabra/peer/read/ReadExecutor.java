@@ -198,7 +198,7 @@ public final class ReadExecutor {
         if (!room) {
             events.limitReached(otherwise, watcher.remoteAddress());
         } else if (watchLimit.toDisconnect() instanceof ClientHandle greedy) {
-            // Reads do not wake the replica, which would notice this only at its next tick.
+            // Reads do not wake the replica, which would notice the excess only at its next tick.
             greedy.disconnect(Limit.WATCHER);
         }
         return room;

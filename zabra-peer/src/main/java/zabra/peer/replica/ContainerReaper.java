@@ -35,7 +35,7 @@ final class ContainerReaper {
     private final ZnodeView view = new ZnodeView();
     private Search search = Search.NONE;
 
-    /** The search continues behind this path. */
+    /** The search continues after this path. */
     private String examined = "";
 
     private long nextCheckMillis;

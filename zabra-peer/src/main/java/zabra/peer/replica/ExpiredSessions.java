@@ -16,7 +16,7 @@ final class ExpiredSessions {
     /** … or more, so that all are closed within this time. */
     private static final int ALL_MILLIS = 1_000;
 
-    /** No further session is closed in a millisecond that has so many ephemerals to delete. */
+    /** Once the closed sessions have this many ephemerals, the others wait a millisecond. */
     private static final int EPHEMERALS_PER_MILLI = 256;
 
     private final ArrayDeque<Long> waiting = new ArrayDeque<>();

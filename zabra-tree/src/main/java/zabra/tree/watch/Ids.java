@@ -18,8 +18,8 @@ abstract class Ids<T> {
     private int[] uses = new int[CAPACITY_MIN];
 
     /**
-     * Hashes by id, so that a new table of slots needs no look at the things. A free id has the
-     * previous free id here.
+     * Hashes by id, so that {@link #makeSlots} need not read the values. The entry of a free id
+     * holds the previous free id.
      */
     private int[] hashes = new int[CAPACITY_MIN];
 

@@ -102,7 +102,8 @@ final class IntMultimap {
     }
 
     /**
-     * A copy of up to {@code max} values from {@code least} on, ascending. The maximum is not 0.
+     * A copy of up to {@code max} values from {@code least} on, ascending. {@code max} must be
+     * positive.
      */
     int[] values(int key, int least, int max) {
         int only = only(key);

@@ -56,7 +56,7 @@ final class Relation {
         }
     }
 
-    /** No path has an id from {@code end} on. */
+    /** Frees the room for the path ids from {@code end} on, which must be unused. */
     void trimPaths(int end) {
         watchersOf.trim(end);
     }

@@ -28,7 +28,7 @@ public final class Watches implements TreeListener {
     /** Tables that never had more paths are not worth shrinking. */
     private static final int SHRINK_PATHS_MIN = 1 << 14;
 
-    /** So many watches or ids take less than a millisecond. */
+    /** The work on this many watches or ids takes less than a millisecond. */
     static final int SLICE = 1024;
 
     // Watcher types on the wire.
@@ -205,8 +205,8 @@ public final class Watches implements TreeListener {
     }
 
     /**
-     * Does a slice of freeing the room of the tables, if most of that room is unused. The paths
-     * move to low ids, and then the arrays are cut. Only the firing thread, between transactions.
+     * Shrinks the tables if they are mostly empty. Each call moves a slice of paths to low ids, and
+     * the last call cuts the arrays. Only the firing thread, between transactions.
      *
      * @return whether more slices are needed
      */

@@ -78,7 +78,7 @@ public final class CapacityMonitor implements AutoCloseable {
                                         tree, requestBytesMax, config.get().tree().prepare()));
         znodes = measured;
         all.addAll(measured);
-        // The tree takes the memory of a greedy watcher when the tree needs that memory.
+        // Leaked watches do not count, because their client is disconnected before creates fail.
         long stored = new WatchLimit(peer.watches(), budget).storedBytesWithoutGreedy();
         all.add(TreeCapacity.memory(stored, budget.limits().storedBytesMax()));
         all.addAll(sessions.measure(requestBytesMax));

@@ -29,7 +29,7 @@ record SessionCapacity(Peer peer, ClientListener listener) {
                             requestBytesMax));
         }
         if (peer.watches().largest() instanceof ClientHandle largest) {
-            // Everybody sees the address. The id of the session would let a stranger use it.
+            // The public warning names the address. With the id, a stranger could take the session.
             all.add(
                     new Usage(
                             CapacityKind.WATCH_MEMORY,
