@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import math
 import multiprocessing
 import time
 from collections.abc import Iterator
@@ -23,24 +24,39 @@ def error_of(reply: bytes) -> int:
 
 
 class Bystander:
-    """Knows when each answer has come, on the monotonic clock, and how long the client has waited for that answer."""
+    """Knows when the client has sent each request and got each answer, on the monotonic clock."""
 
     def __init__(self, pipe: Pipe) -> None:
         self.pipe = pipe
 
-    def waits(self, begin: float, end: float) -> list[float]:
-        """The seconds of the waits that touch this time. The method returns after the next answer."""
+    def requests(self) -> list[list[float]]:
+        """Both times of each request. The last request may have no answer yet."""
         self.pipe.send(None)
-        answers: list[tuple[float, float]] = self.pipe.recv()
-        return [wait for answered, wait in answers if answered >= begin and answered - wait <= end]
+        requests: list[list[float]] = self.pipe.recv()
+        return requests
+
+    def rate(self, begin: float, end: float) -> float:
+        """The answers in a second."""
+        return sum(begin <= answered <= end for _, answered in self.requests()) / (end - begin)
+
+    def longest_millis(self, begin: float, end: float) -> float:
+        """The longest wait that touches this time. A wait that has not ended counts up to the end."""
+        waits = [(asked, end if answered == math.inf else answered) for asked, answered in self.requests()]
+        return 1000 * max(answered - asked for asked, answered in waits if answered >= begin and asked <= end)
 
 
 async def repeat(port: int, request: bytes, rest_seconds: float, pipe: Pipe) -> None:
     """After a disconnection, the wait lasts until a new session has the answer."""
-    answers = []
+    requests: list[list[float]] = []
+
+    def report() -> None:
+        pipe.recv()
+        pipe.send(requests)
+
     connection = await session(port)
+    asyncio.get_running_loop().add_reader(pipe.fileno(), report)
     while True:
-        asked = time.monotonic()
+        requests.append([time.monotonic(), math.inf])
         while True:
             with contextlib.suppress(OSError):
                 if connection.closed.is_set():
@@ -48,10 +64,7 @@ async def repeat(port: int, request: bytes, rest_seconds: float, pipe: Pipe) -> 
                 if error_of(await connection.ask(request)) == 0:
                     break
             await asyncio.sleep(0.05)
-        answers.append((time.monotonic(), time.monotonic() - asked))
-        if pipe.poll():
-            pipe.recv()
-            pipe.send(answers)
+        requests[-1][1] = time.monotonic()
         await asyncio.sleep(rest_seconds)
 
 
@@ -62,14 +75,14 @@ def run(port: int, request: bytes, rest_seconds: float, pipe: Pipe) -> None:
 
 @contextlib.contextmanager
 def bystander(port: int, request: bytes, rest_seconds: float) -> Iterator[Bystander]:
-    """The block begins after the first answer."""
+    """The block begins when the client has its session."""
     processes = multiprocessing.get_context("spawn")
     near, far = processes.Pipe()
     process = processes.Process(target=run, args=(port, request, rest_seconds, far))
     process.start()
     far.close()
     try:
-        Bystander(near).waits(0, 0)
+        Bystander(near).requests()
         yield Bystander(near)
     finally:
         process.kill()
