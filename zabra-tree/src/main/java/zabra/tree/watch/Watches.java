@@ -19,8 +19,8 @@ import zabra.tree.acl.Acls;
  * read or write side; firing only from the one that holds the write side. An internal lock guards
  * the tables, because several readers register at once. It is not held while watchers are called,
  * so that a watcher may remove itself. The questions ({@link #count}, {@link #summary}, {@link
- * #forEachWatcher}) need no tree lock. Work on many watches holds the internal lock for one slice
- * at a time.
+ * #forEachWatcher}, {@link #forEachPath}) need no tree lock. Work on many watches holds the
+ * internal lock for one slice at a time.
  */
 public final class Watches implements TreeListener {
     private static final Watcher[] NOBODY = {};
@@ -338,6 +338,37 @@ public final class Watches implements TreeListener {
             if (!watched.isEmpty()) {
                 consumer.accept(watcher.sessionId(), watched);
             }
+        }
+    }
+
+    /**
+     * Hands each path watched in the data table and the sessions that watch it to {@code consumer},
+     * in the order of ids. Not one instant, as {@link #forEachWatcher}.
+     */
+    public void forEachPath(BiConsumer<String, List<Long>> consumer) {
+        countListing(1);
+        try {
+            IdBits ids = new IdBits();
+            for (int id = 0; ; id++) {
+                String path;
+                List<Long> sessions = new ArrayList<>(1);
+                synchronized (lock) {
+                    if (id >= paths.end()) {
+                        return;
+                    }
+                    path = paths.get(id);
+                    data.collect(id, ids);
+                    for (int each = ids.next(0); each >= 0; each = ids.next(each + 1)) {
+                        sessions.add(watchers.get(each).sessionId());
+                    }
+                }
+                ids.clear();
+                if (!sessions.isEmpty()) {
+                    consumer.accept(path, sessions);
+                }
+            }
+        } finally {
+            countListing(-1);
         }
     }
 

@@ -334,6 +334,12 @@ class WatchesTest {
         assertThat(byWatcher).containsOnlyKeys(10L, 11L);
         assertThat(byWatcher.get(10L)).containsExactly("/x");
         assertThat(byWatcher.get(11L)).containsExactlyInAnyOrder("/", "/x");
+
+        Map<String, List<Long>> byPath = new LinkedHashMap<>();
+        watches.forEachPath(byPath::put);
+        assertThat(byPath).containsOnlyKeys("/x", "/");
+        assertThat(byPath.get("/x")).containsExactly(10L, 11L);
+        assertThat(byPath.get("/")).containsExactly(11L);
     }
 
     @Test
@@ -404,5 +410,24 @@ class WatchesTest {
                 .isEqualTo(kept.stream().map(path -> "NODE_DATA_CHANGED " + path + " 1").toList());
         removeAll(b);
         assertThat(watches.heapBytes()).isZero();
+    }
+
+    @Test
+    void aListingMissesNoPathThatAShrinkWouldMove() {
+        watches.addData("/first", b, WatchMode.STANDARD);
+        for (int i = 0; i < 20_000; i++) {
+            watches.addData("/x" + i, a, WatchMode.STANDARD);
+        }
+        watches.addData("/middle", b, WatchMode.STANDARD);
+        watches.addData("/last", b, WatchMode.STANDARD);
+        removeAll(a);
+        List<String> listed = new ArrayList<>();
+        watches.forEachPath((path, _) -> {
+            listed.add(path);
+            if (path.equals("/middle")) {
+                assertThat(watches.shrink()).isTrue();
+            }
+        });
+        assertThat(listed).containsExactly("/first", "/middle", "/last");
     }
 }

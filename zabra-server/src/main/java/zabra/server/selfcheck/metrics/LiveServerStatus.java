@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -304,6 +305,16 @@ public final class LiveServerStatus implements ServerStatus {
     }
 
     @Override
+    public void forEachWatchedPath(BiConsumer<String, List<Long>> consumer) {
+        LongConsumer charge = roomForReport("watches");
+        peer.watches()
+                .forEachPath((path, sessions) -> {
+                    charge.accept(HeapBytes.of(path) * sessions.size());
+                    consumer.accept(path, sessions);
+                });
+    }
+
+    @Override
     public WatchSummary watchSummary() {
         return peer.watches().summary();
     }
@@ -322,21 +333,28 @@ public final class LiveServerStatus implements ServerStatus {
         }
     }
 
-    /**
-     * @throws ReportTooLargeException if the text of these paths would not fit into the budget
-     */
     private Map<Long, List<String>> list(
             String what, Consumer<BiConsumer<Long, List<String>>> bySession) {
-        AtomicLong room = new AtomicLong(peer.budget().replyBytesMax());
+        LongConsumer charge = roomForReport(what);
         Map<Long, List<String>> all = new HashMap<>();
         bySession.accept((session, paths) -> {
-            if (room.addAndGet(-REPORT_COPIES * paths.stream().mapToLong(HeapBytes::of).sum())
-                    < 0) {
-                throw new ReportTooLargeException(what);
-            }
+            charge.accept(paths.stream().mapToLong(HeapBytes::of).sum());
             all.put(session, paths);
         });
         return all;
+    }
+
+    /**
+     * The result takes the bytes of each part of a report. It throws a {@link
+     * ReportTooLargeException} when their text would not fit into the budget.
+     */
+    private LongConsumer roomForReport(String what) {
+        AtomicLong room = new AtomicLong(peer.budget().replyBytesMax());
+        return bytes -> {
+            if (room.addAndGet(-REPORT_COPIES * bytes) < 0) {
+                throw new ReportTooLargeException(what);
+            }
+        };
     }
 
     @Override

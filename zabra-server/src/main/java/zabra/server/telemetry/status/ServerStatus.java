@@ -1,11 +1,10 @@
 package zabra.server.telemetry.status;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import zabra.tree.watch.WatchSummary;
 
@@ -88,17 +87,8 @@ public interface ServerStatus {
     /** Data watches, persistent ones too: session id to paths. */
     Map<Long, List<String>> watchedPathsBySession();
 
-    /** The same watches: path to session ids. */
-    default Map<String, List<Long>> watchingSessionsByPath() {
-        Map<String, List<Long>> sessions = new LinkedHashMap<>();
-        watchedPathsBySession()
-                .forEach((session, paths) -> {
-                    for (String path : paths) {
-                        sessions.computeIfAbsent(path, _ -> new ArrayList<>()).add(session);
-                    }
-                });
-        return sessions;
-    }
+    /** The same watches, path by path, each with its session ids. */
+    void forEachWatchedPath(BiConsumer<String, List<Long>> consumer);
 
     /** Counts the watches of {@link #watchedPathsBySession} without listing them. */
     WatchSummary watchSummary();

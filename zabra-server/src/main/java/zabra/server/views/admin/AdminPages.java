@@ -1,6 +1,7 @@
 package zabra.server.views.admin;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -180,7 +181,7 @@ public final class AdminPages implements HttpPage {
                     Map.of(
                             "session_id_to_watched_paths",
                             new TreeMap<>(status.watchedPathsBySession()));
-            case WATCHES_BY_PATH -> Map.of("path_to_session_ids", status.watchingSessionsByPath());
+            case WATCHES_BY_PATH -> watchesByPath();
             case ZABSTATE -> ensemble.zabState();
             case CONNECTION_STAT_RESET -> done(status::resetConnectionStatistics);
             case STAT_RESET -> done(status::resetStatistics);
@@ -201,6 +202,12 @@ public final class AdminPages implements HttpPage {
     private static Map<String, ?> done(Runnable action) {
         action.run();
         return Map.of();
+    }
+
+    private Map<String, ?> watchesByPath() {
+        Map<String, List<Long>> sessions = new LinkedHashMap<>();
+        status.forEachWatchedPath(sessions::put);
+        return Map.of("path_to_session_ids", sessions);
     }
 
     private Map<String, ?> watchSummary() {

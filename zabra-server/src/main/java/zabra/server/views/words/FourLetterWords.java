@@ -97,7 +97,7 @@ public final class FourLetterWords {
             case HASH -> DumpReport.hash(status);
             case WCHS -> WatchReport.summary(status.watchSummary());
             case WCHC -> WatchReport.bySession(status.watchedPathsBySession());
-            case WCHP -> WatchReport.byPath(status.watchingSessionsByPath());
+            case WCHP -> WatchReport.byPath(status);
             case GTMK -> Long.toString(traceMask.get());
             case STMK -> {
                 traceMask.set(argument);

@@ -3,6 +3,7 @@ package zabra.server.views.words;
 import java.util.List;
 import java.util.Map;
 import zabra.protocol.Printable;
+import zabra.server.telemetry.status.ServerStatus;
 import zabra.tree.watch.WatchSummary;
 
 /** The watches: {@code wchs}, {@code wchc}, {@code wchp}. */
@@ -29,14 +30,15 @@ final class WatchReport {
         return out.append('\n').toString();
     }
 
-    static String byPath(Map<String, List<Long>> sessionsByPath) {
+    /** Builds no map of all paths, because the JVM would pause to copy its many objects. */
+    static String byPath(ServerStatus status) {
         StringBuilder out = new StringBuilder(1000);
-        for (Map.Entry<String, List<Long>> entry : sessionsByPath.entrySet()) {
-            out.append(Printable.line(entry.getKey())).append('\n');
-            for (long session : entry.getValue()) {
+        status.forEachWatchedPath((path, sessions) -> {
+            out.append(Printable.line(path)).append('\n');
+            for (long session : sessions) {
                 out.append("\t0x").append(Long.toHexString(session)).append('\n');
             }
-        }
+        });
         return out.append('\n').toString();
     }
 }

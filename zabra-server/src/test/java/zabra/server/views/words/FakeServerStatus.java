@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import zabra.peer.ConnectionThrottle;
 import zabra.peer.limits.AdmissionLimits;
@@ -147,6 +148,21 @@ final class FakeServerStatus implements ServerStatus {
         return watches;
     }
 
+    private Map<String, List<Long>> sessionsByPath() {
+        Map<String, List<Long>> sessions = new LinkedHashMap<>();
+        watches.forEach((session, paths) -> {
+            for (String path : paths) {
+                sessions.computeIfAbsent(path, _ -> new ArrayList<>()).add(session);
+            }
+        });
+        return sessions;
+    }
+
+    @Override
+    public void forEachWatchedPath(BiConsumer<String, List<Long>> consumer) {
+        sessionsByPath().forEach(consumer);
+    }
+
     @Override
     public Map<Long, List<String>> ephemeralPathsBySession() {
         return ephemerals;
@@ -261,7 +277,7 @@ final class FakeServerStatus implements ServerStatus {
     public WatchSummary watchSummary() {
         return new WatchSummary(
                 watches.size(),
-                watchingSessionsByPath().size(),
+                sessionsByPath().size(),
                 watches.values().stream().mapToInt(List::size).sum());
     }
 
