@@ -88,7 +88,7 @@ public final class ContinuousBackup {
     private int beginsInARow;
     private Instant nextBegin = Instant.MIN;
 
-    /** Completes with false if the store has lost a part of the series. */
+    /** Completes with false if the store has lost or archived a part of the series. */
     private CompletableFuture<Boolean> upkeep = CompletableFuture.completedFuture(true);
 
     private Instant nextCheck = Instant.MIN;
@@ -167,7 +167,7 @@ public final class ContinuousBackup {
     }
 
     private void append(long committed, Instant now) throws IOException {
-        boolean newKey = writer == null && resume();
+        Optional<String> obstacle = writer == null ? resume() : Optional.empty();
         boolean begins = writer == null || !writer.matchesServer();
         if (begins && now.isBefore(nextBegin)) {
             throw noProgress();
@@ -177,10 +177,9 @@ public final class ContinuousBackup {
                     -1,
                     committed,
                     now,
-                    newKey
-                            ? "the key " + store.keys().id() + " is new"
-                            : "this is the server's first backup in the store, or its log does not"
-                                    + " continue the earlier backup");
+                    obstacle.orElse(
+                            "this is the server's first backup in the store, or its log does not"
+                                    + " continue the earlier backup"));
         }
         series = writer.series();
         try {
@@ -194,7 +193,10 @@ public final class ContinuousBackup {
         }
         beginsInARow = begins ? beginsInARow + 1 : 0;
         nextBegin = Instant.MIN;
-        if (begins && (beginsInARow >= BEGINS_MAX || !isKept(Series.list(store, series), writer))) {
+        if (begins
+                && (beginsInARow >= BEGINS_MAX
+                        || !isKept(Series.list(store, series), writer)
+                        || store.objects().findArchived(series).isPresent())) {
             nextBegin = now.plus(BEGIN_PAUSE);
             throw noProgress();
         }
@@ -249,8 +251,8 @@ public final class ContinuousBackup {
         }
     }
 
-    /** Returns true if the last series has another key, and so cannot be continued. */
-    private boolean resume() throws IOException {
+    /** Returns the reason if another key or an archived object ends the last series. */
+    private Optional<String> resume() throws IOException {
         List<Series> all = Retention.list(settings);
         checkKey(all, settings);
         Series last =
@@ -260,7 +262,13 @@ public final class ContinuousBackup {
                         .orElse(null);
         bytesAtSnapshot = 0;
         if (last != null && last.hasData() && !last.keyId().equals(store.keys().id())) {
-            return true;
+            return Optional.of("the key " + store.keys().id() + " is new");
+        }
+        Optional<String> archived =
+                last == null ? Optional.empty() : store.objects().findArchived(last.name());
+        if (archived.isPresent()) {
+            metrics.failed();
+            return archived;
         }
         if (last != null
                 && last.hasData()
@@ -268,7 +276,7 @@ public final class ContinuousBackup {
                 && !new Origins(store).recorded(last).isOtherCluster(cluster)) {
             writer = SeriesWriter.resume(files, store, last).orElse(null);
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Lists the store, and fails if the backup would refuse it. */
@@ -413,6 +421,10 @@ public final class ContinuousBackup {
         String name = end.series();
         if (!isKept(all, end)) {
             reportLoss(name);
+            return false;
+        }
+        if (store.objects().findArchived(name).isPresent()) {
+            // The next copy reports the object, and begins a new series.
             return false;
         }
         Series current =

@@ -77,6 +77,11 @@ public interface ObjectStore {
         return keys;
     }
 
+    /** Describes an object of the series that is listed, but is archived and cannot be read. */
+    default Optional<String> findArchived(String series) throws IOException {
+        return Optional.empty();
+    }
+
     /** The object is durable when this returns. */
     void put(String key, ByteBuffer bytes) throws IOException;
 

@@ -140,14 +140,19 @@ final class Retention {
         return unknownHistory;
     }
 
-    private void reportUnknown(List<Series> unknown) {
+    private void reportUnknown(List<Series> unknown) throws IOException {
         unknownHistory = "";
         if (!unknown.isEmpty()) {
+            String cure = "Give all files of the store to this user, for example with chown -R";
             unknownHistory =
-                    "%s may hold another history: this user cannot read %s. So a restore by this user refuses the store. Give all files of the store to this user, for example with chown -R"
+                    "%s may hold another history: this user cannot read %s. So a restore by this user refuses the store. %s"
                             .formatted(
                                     store.describe(""),
-                                    String.join(", ", unknown.stream().map(Series::name).toList()));
+                                    String.join(", ", unknown.stream().map(Series::name).toList()),
+                                    store.objects()
+                                            .findArchived(unknown.getFirst().name())
+                                            .map(why -> why + ", and move that directory away")
+                                            .orElse(cure));
             metrics.failed();
             notes.accept(unknownHistory);
         }

@@ -2,7 +2,11 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.tools.s3.Bucket;
@@ -11,6 +15,8 @@ import zabra.tools.s3.Retries;
 /** Keeps objects below a prefix of an S3 bucket. */
 final class S3Store implements ObjectStore {
     private static final Pattern ADDRESS = Pattern.compile("s3://([\\w.-]+)((?:/[\\w.-]+)*)/?");
+
+    private static final Set<String> ARCHIVE_CLASSES = Set.of("GLACIER", "DEEP_ARCHIVE");
 
     private final Bucket bucket;
     private final String folder;
@@ -31,8 +37,31 @@ final class S3Store implements ObjectStore {
         SortedListing sorted = new SortedListing(describe(prefix), SortedListing.HELD, visitor);
         bucket.list(
                 folder + prefix,
-                (key, bytes) -> sorted.add(new Entry(key.substring(folder.length()), bytes)));
+                (key, bytes, _) -> sorted.add(new Entry(key.substring(folder.length()), bytes)));
         sorted.finish();
+    }
+
+    /** It tries one object of each such class, because some stores serve these classes at once. */
+    @Override
+    public Optional<String> findArchived(String series) throws IOException {
+        Map<String, String> keyOfClass = new HashMap<>();
+        bucket.list(
+                folder + series + "/",
+                (key, _, storageClass) -> {
+                    if (ARCHIVE_CLASSES.contains(storageClass)) {
+                        keyOfClass.put(storageClass, key);
+                    }
+                });
+        for (Map.Entry<String, String> object : keyOfClass.entrySet()) {
+            try {
+                bucket.get(object.getValue());
+            } catch (AccessDeniedException e) {
+                return Optional.of(
+                        "%s has the storage class %s, so no restore can read it. Remove the bucket's lifecycle rule that archives objects"
+                                .formatted(bucket.describe(object.getValue()), object.getKey()));
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

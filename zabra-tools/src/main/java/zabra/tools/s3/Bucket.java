@@ -5,9 +5,9 @@ import java.util.Map;
 
 /** An S3 bucket. No message of its failures contains a secret. Thread-safe. */
 public interface Bucket {
-    /** Takes the objects of a listing. */
+    /** Takes the objects of a listing. The storage class is empty if the store names none. */
     interface Visitor {
-        void visit(String key, long bytes) throws IOException;
+        void visit(String key, long bytes, String storageClass) throws IOException;
     }
 
     /** Creates buckets. The class that does so is not on the class path. */

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -85,7 +86,10 @@ final class SdkBucket implements Bucket {
                                 .formatted(describe(prefix), routes.getFirst().transport()));
             }
             for (S3Object object : page.contents()) {
-                visitor.visit(object.key(), object.size());
+                visitor.visit(
+                        object.key(),
+                        object.size(),
+                        Objects.requireNonNullElse(object.storageClassAsString(), ""));
             }
             if (!Boolean.TRUE.equals(page.isTruncated())) {
                 return;

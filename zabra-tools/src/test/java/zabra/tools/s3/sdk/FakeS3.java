@@ -58,6 +58,9 @@ final class FakeS3 implements AutoCloseable {
     final List<Seen> seen = new CopyOnWriteArrayList<>();
     final Map<String, Reply> fixed = new ConcurrentHashMap<>();
 
+    /** The storage class of each object that does not have the usual one. */
+    final Map<String, String> classes = new ConcurrentHashMap<>();
+
     /** Answers that come before the true ones. */
     final Queue<Reply> next = new ConcurrentLinkedQueue<>();
 
@@ -147,9 +150,13 @@ final class FakeS3 implements AutoCloseable {
                                 """
                                 <IsTruncated>true</IsTruncated>
                                 <NextContinuationToken>+/= *~%1$s</NextContinuationToken>
-                                <Contents><Key>%1$s</Key><Size>%2$d</Size></Contents>
+                                <Contents><Key>%1$s</Key><Size>%2$d</Size>
+                                <StorageClass>%3$s</StorageClass></Contents>
                                 """
-                                        .formatted(object.getKey(), object.getValue().length))
+                                        .formatted(
+                                                object.getKey(),
+                                                object.getValue().length,
+                                                classes.getOrDefault(object.getKey(), "STANDARD")))
                         .orElse("<IsTruncated>false</IsTruncated>");
         return new Reply(200, "<ListBucketResult>" + page + "</ListBucketResult>");
     }

@@ -58,7 +58,7 @@ abstract class WithFakeS3 {
 
     static List<String> list(Bucket bucket, String prefix) throws IOException {
         List<String> found = new ArrayList<>();
-        bucket.list(prefix, (key, bytes) -> found.add(key + " " + bytes));
+        bucket.list(prefix, (key, bytes, _) -> found.add(key + " " + bytes));
         return found;
     }
 }
