@@ -121,7 +121,7 @@ final class ConfigAssembly {
         Path log = settings.get(BasicKeys.DATA_LOG_DIR);
         warnOfRelative(BasicKeys.DATA_DIR);
         warnOfRelative(BasicKeys.DATA_LOG_DIR);
-        return new DataDirs(
+        return DataDirs.of(
                 data, log == null ? data : log, settings.get(StorageKeys.DATA_DIR_AUTOCREATE));
     }
 

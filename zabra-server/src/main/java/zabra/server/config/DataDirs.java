@@ -29,6 +29,31 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
 
     private static final String VERSION_DIR = "version-2";
 
+    /** For paths that a user has given. Two names of one directory, such as a link, become one. */
+    public static DataDirs of(Path data, Path log, boolean autocreate) {
+        boolean one =
+                !data.equals(log)
+                        && isSame(
+                                data.toAbsolutePath().resolve(VERSION_DIR),
+                                log.toAbsolutePath().resolve(VERSION_DIR));
+        return new DataDirs(data, one ? data : log, autocreate);
+    }
+
+    /** Directories that do not exist yet are the same if their names and their parents are. */
+    private static boolean isSame(Path one, Path other) {
+        try {
+            if (Files.exists(one) && Files.exists(other)) {
+                return Files.isSameFile(one, other);
+            }
+        } catch (IOException e) {
+            // The first use of the directories reports that.
+            return false;
+        }
+        return one.getParent() != null
+                && one.getFileName().equals(other.getFileName())
+                && isSame(one.getParent(), other.getParent());
+    }
+
     /** The directory of the snapshots themselves. */
     public Path snapshotFiles() {
         return data.resolve(VERSION_DIR);

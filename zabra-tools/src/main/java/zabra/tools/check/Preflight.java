@@ -202,7 +202,7 @@ public final class Preflight {
 
     /** Checks a dataDir and its dataLogDir. */
     public CheckReport checkData(Path data, Path log) {
-        DataDirs dirs = new DataDirs(data, log, false);
+        DataDirs dirs = DataDirs.of(data, log, false);
         new DirectoryCheck(dirs, Optional.empty(), OwnerProcess.of(dirs), report).check();
         return report;
     }
