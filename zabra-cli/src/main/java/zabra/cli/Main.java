@@ -63,7 +63,10 @@ public final class Main {
                 return ExitCode.INVALID;
             }
         }
-        if (args.length == 2 && args[0].equals("server") && isFile(args[1])) {
+        if (args.length == 2
+                && args[0].equals("server")
+                && isFile(args[1])
+                && TextEncoding.pathProblem(args[1]).isEmpty()) {
             return ForegroundServer.run(Path.of(args[1]), List.of(), false, err, new ArrayList<>());
         }
         CommandLine commandLine = ZabraCommand.line(args);

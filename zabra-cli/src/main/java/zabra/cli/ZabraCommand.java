@@ -4,6 +4,7 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,6 +42,7 @@ import zabra.cli.history.BackupsCommand;
 import zabra.cli.history.DiffCommand;
 import zabra.cli.history.ExportCommand;
 import zabra.cli.history.ImportCommand;
+import zabra.cli.history.PlaceConverter;
 import zabra.cli.history.RescueCommand;
 import zabra.cli.history.UndoCommand;
 import zabra.cli.history.VerifyCommand;
@@ -178,6 +180,7 @@ final class ZabraCommand implements Runnable {
         // Data that begins with @ is data, not a file with arguments.
         commandLine.setExpandAtFiles(args.length == 0 || !TAKES_DATA.contains(args[0]));
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+        commandLine.registerConverter(Path.class, PlaceConverter::path);
 
         commandLine.setParameterExceptionHandler(ZabraCommand::explain);
         return commandLine;

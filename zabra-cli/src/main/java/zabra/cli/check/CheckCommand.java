@@ -22,6 +22,7 @@ import zabra.cli.launcher.ServerJars;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
+import zabra.cli.terminal.TextEncoding;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.serving.start.JvmFiles;
@@ -241,7 +242,9 @@ public final class CheckCommand extends Subcommand {
         if (ADDRESSES.matcher(subject).matches()) {
             return Kind.SERVERS;
         }
-        throw report.usage("'" + subject + "' is no file, no directory and no HOST:PORT");
+        throw report.usage(
+                TextEncoding.pathProblem(subject)
+                        .orElse("'" + subject + "' is no file, no directory and no HOST:PORT"));
     }
 
     private List<ServerAddress> servers() throws IOException {

@@ -72,6 +72,8 @@ public final class UndoCommand extends Subcommand {
         if (at == null && !choice.isSession() && merge.rules().delete()) {
             throw report.usage("--delete needs --at or --session");
         }
+        // A path in --server makes the search of the files miss, so that refusal must come first.
+        connection.addresses();
         try (InterruptNotice _ = merge.interruptNotice(report);
                 SourceOptions source = place.find(connection, at != null, report)) {
             return at == null ? takeBack(source) : putBack(source);

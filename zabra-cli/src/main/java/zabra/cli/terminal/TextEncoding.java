@@ -11,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The one encoding in which a command reads and prints text. */
@@ -47,6 +48,16 @@ public record TextEncoding(Charset charset) {
         String cure =
                 encoding.equals("UTF-8") ? "Convert the text, or set LC_ALL to its locale." : CURE;
         return input + " is not valid " + encoding + ", the encoding of the locale. " + cure;
+    }
+
+    /** Says why Java cannot follow a relative path; empty if it can, or the path is absolute. */
+    public static Optional<String> pathProblem(String path) {
+        return path.startsWith("/") || System.getProperty("user.dir").indexOf(UNDECODED) < 0
+                ? Optional.empty()
+                : Optional.of(
+                        invalid(
+                                "'" + path + "' is relative, and the name of the working directory",
+                                System.getProperty("native.encoding")));
     }
 
     /**
