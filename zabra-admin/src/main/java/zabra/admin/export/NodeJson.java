@@ -75,7 +75,10 @@ public final class NodeJson {
         return acl.id().scheme() + ":" + acl.id().id() + ":" + AclLetters.of(acl.perms());
     }
 
-    /** Fails with an {@link IllegalArgumentException} if a field is missing or invalid. */
+    /**
+     * Fails with an {@link IllegalArgumentException} if a field is missing or invalid. The numbers
+     * of the stat may be missing, because a person who adds a znode cannot know them.
+     */
     public static Node read(Map<?, ?> json) {
         Node.Kind kind =
                 parsed(
@@ -96,8 +99,8 @@ public final class NodeJson {
                 ttl,
                 integer(json, "sequence"),
                 new Node.Revision(
-                        zxid(json, "mzxid"),
-                        zxid(json, "pzxid"),
+                        json.containsKey("mzxid") ? zxid(json, "mzxid") : 0,
+                        json.containsKey("pzxid") ? zxid(json, "pzxid") : 0,
                         integer(json, "version"),
                         integer(json, "aversion")));
     }
@@ -154,7 +157,9 @@ public final class NodeJson {
     }
 
     private static int integer(Map<?, ?> json, String field) {
-        return (int) number(json, field, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        return json.containsKey(field)
+                ? (int) number(json, field, Integer.MIN_VALUE, Integer.MAX_VALUE)
+                : 0;
     }
 
     public static long zxid(Map<?, ?> json, String field) {

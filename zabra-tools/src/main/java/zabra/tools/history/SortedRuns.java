@@ -26,11 +26,11 @@ import zabra.tools.text.TreeOrder;
  * Sorts more items than the heap holds, by their paths, through a temporary file. Items of one path
  * keep their order. One thread.
  */
-final class SortedRuns<T> implements Closeable {
+public final class SortedRuns<T> implements Closeable {
     private static final int BLOCK_BYTES = 32 << 10;
 
     /** Returns items in tree order, and then null. */
-    interface Run<T> {
+    public interface Run<T> {
         T next() throws IOException;
     }
 
@@ -45,7 +45,7 @@ final class SortedRuns<T> implements Closeable {
     private final List<List<Block>> runs = new ArrayList<>();
     private FileChannel file;
 
-    SortedRuns(
+    public SortedRuns(
             Path directory,
             Function<T, String> path,
             BiConsumer<T, JuteWriter> writer,
@@ -57,7 +57,7 @@ final class SortedRuns<T> implements Closeable {
     }
 
     /** Moves items to the file. Fails with an {@link UncheckedIOException} if it cannot. */
-    void spill(Collection<T> items) {
+    public void spill(Collection<T> items) {
         try {
             write(sort(items));
         } catch (IOException e) {
@@ -119,7 +119,7 @@ final class SortedRuns<T> implements Closeable {
     }
 
     /** Merges the file with the newest items. Nothing may be spilled while it is read. */
-    Run<T> merge(Collection<T> recent) throws IOException {
+    public Run<T> merge(Collection<T> recent) throws IOException {
         PriorityQueue<Head<T>> heads =
                 new PriorityQueue<>(
                         Comparator.comparing((Head<T> head) -> head.item(), order)

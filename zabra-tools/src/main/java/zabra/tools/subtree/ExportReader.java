@@ -10,14 +10,13 @@ import java.util.zip.CRC32C;
 import zabra.admin.export.ExportWriter;
 import zabra.admin.export.Node;
 import zabra.admin.export.NodeJson;
+import zabra.storage.EditedLines;
 import zabra.json.JsonReader;
 import zabra.protocol.Paths;
-import zabra.storage.EditedLines;
-import zabra.tools.text.TreeOrder;
 
 /**
  * Reads an export, and checks each line. The file is known to be complete only when {@link #next}
- * has returned null.
+ * has returned null. The znodes come in the order of the file, which a person may have changed.
  */
 final class ExportReader implements Nodes, Closeable {
     private static final String NO_EXPORT = "this is not an export";
@@ -28,7 +27,6 @@ final class ExportReader implements Nodes, Closeable {
     private final CRC32C checksum = new CRC32C();
     private final Map<?, ?> header;
     private final String root;
-    private String previous;
     private long znodes;
     private boolean instant;
 
@@ -77,6 +75,11 @@ final class ExportReader implements Nodes, Closeable {
         return header;
     }
 
+    /** The number of the last line that was read. */
+    int line() {
+        return in.number();
+    }
+
     /** Whether the export is of one instant. Known at the end. */
     boolean isInstant() {
         return instant;
@@ -104,15 +107,6 @@ final class ExportReader implements Nodes, Closeable {
         if (!Paths.isValid(path) || Node.isSystem(path) || !Paths.isIn(path, root)) {
             throw invalid("the path is invalid, or outside " + root);
         }
-        boolean follows =
-                previous == null
-                        ? path.equals(root)
-                        : TreeOrder.compare(previous, path) < 0
-                                && Paths.isIn(previous, Paths.parent(path));
-        if (!follows) {
-            throw invalid(path + " is out of order, or its parent is missing");
-        }
-        previous = path;
     }
 
     private void checkEnd(Map<?, ?> json, long expected) throws IOException {
@@ -131,7 +125,8 @@ final class ExportReader implements Nodes, Closeable {
             throw invalid("the checksum is wrong. If you have edited the export, write " + EDITED);
         }
         if (in.peek() != EditedLines.END) {
-            throw invalid("text follows the last line");
+            throw invalid(
+                    "text follows the last line. Put new znodes before the line with \"end\"");
         }
         instant = Boolean.TRUE.equals(json.get("instant"));
     }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import zabra.admin.export.Node;
 import zabra.client.ZabraClient;
 import zabra.protocol.Paths;
+import zabra.tools.history.Scratch;
 
 /**
  * Writes an export into an ensemble. The plan reads the whole file, so a damaged one changes
@@ -22,6 +23,9 @@ public final class Import implements Merge {
     private final Consumer<String> progress;
     private final ShownSteps shown = new ShownSteps();
     private final List<String> notes = new ArrayList<>();
+
+    /** Null before the plan. */
+    private CheckedExport export;
 
     /** {@code target} is the new path of the root; null to keep it. */
     public Import(
@@ -51,18 +55,21 @@ public final class Import implements Merge {
 
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
-        try (ExportReader reader = new ExportReader(file, name)) {
-            steps(reader, shown.record(plan), progress);
-            if (!reader.isInstant()) {
-                notes.add(
-                        "The export is not of one instant: clients changed the subtree while it was"
-                                + " read.");
-            }
-            if (reader.header().containsKey("servers")) {
-                notes.add(
-                        "The export was read through a client, so containers and TTL znodes become"
-                                + " persistent.");
-            }
+        export =
+                CheckedExport.of(
+                        file, name, Scratch.in(Path.of(System.getProperty("java.io.tmpdir"))));
+        Trial trial = new Trial(client, shown.record(plan));
+        export.read(nodes -> steps(nodes, trial, progress));
+        trial.finish();
+        if (!export.isInstant()) {
+            notes.add(
+                    "The export is not of one instant: clients changed the subtree while it was"
+                            + " read.");
+        }
+        if (export.isOfClient()) {
+            notes.add(
+                    "The export was read through a client, so containers and TTL znodes become"
+                            + " persistent.");
         }
     }
 
@@ -73,16 +80,14 @@ public final class Import implements Merge {
 
     @Override
     public void apply(Consumer<String> warnings) throws IOException, InterruptedException {
-        try (ExportReader reader = new ExportReader(file, name)) {
-            StepWriter writer = new StepWriter(client, progress, warnings);
-            steps(reader, shown.guard(writer), _ -> {});
-            writer.finish();
-        }
+        StepWriter writer = new StepWriter(client, progress, warnings);
+        export.read(nodes -> steps(nodes, shown.guard(writer), _ -> {}));
+        writer.finish();
     }
 
-    private void steps(ExportReader reader, Step.Visitor visitor, Consumer<String> report)
+    private void steps(Nodes nodes, Step.Visitor visitor, Consumer<String> report)
             throws IOException, InterruptedException {
-        String root = target == null ? reader.root() : target;
+        String root = target == null ? export.root() : target;
         Rights rights = Rights.of(client);
         Nodes live = new LiveNodes(client, root, "");
         if (!root.equals(Paths.ROOT) && client.exists(Paths.parent(root)).await().isEmpty()) {
@@ -90,8 +95,8 @@ public final class Import implements Merge {
         }
         Nodes wanted =
                 () -> {
-                    Node node = reader.next();
-                    return node == null ? null : node.at(moved(node.path(), reader.root(), root));
+                    Node node = nodes.next();
+                    return node == null ? null : node.at(moved(node.path(), export.root(), root));
                 };
         Planner.plan(wanted.reporting("Checked", report), live, rules, rights, visitor);
     }

@@ -8,7 +8,10 @@ import java.util.function.Consumer;
  * merge continues the work.
  */
 public interface Merge {
-    /** Compares the source with the ensemble, and changes nothing. */
+    /**
+     * Compares the source with the ensemble, and changes nothing. Fails if the server would refuse
+     * a write.
+     */
     void plan(Plan plan) throws IOException, InterruptedException;
 
     void apply(Consumer<String> warnings) throws IOException, InterruptedException;

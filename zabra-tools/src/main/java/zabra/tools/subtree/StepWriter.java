@@ -25,14 +25,14 @@ import zabra.protocol.Paths;
  * changed since it was planned.
  */
 final class StepWriter implements Step.Visitor {
-    private static final int OPERATIONS_MAX = 1000;
+    static final int OPERATIONS_MAX = 1000;
 
     /** Far below the default of {@code jute.maxbuffer}. */
-    private static final int BYTES_MAX = 256 << 10;
+    static final int BYTES_MAX = 256 << 10;
 
     private static final int OPERATION_BYTES = 64;
 
-    private static final String SEQUENCE_CHILD = "zabra-sequence";
+    static final String SEQUENCE_CHILD = "zabra-sequence";
 
     /** The child of an optional step. A failed write is recognized by this name. */
     private static final String OPTIONAL_CHILD = "zabra-number";
@@ -113,7 +113,7 @@ final class StepWriter implements Step.Visitor {
         }
     }
 
-    private static CreateMode mode(Node node) {
+    static CreateMode mode(Node node) {
         return switch (node.kind()) {
             case PERSISTENT -> CreateMode.PERSISTENT;
             case CONTAINER -> CreateMode.CONTAINER;
@@ -124,16 +124,19 @@ final class StepWriter implements Step.Visitor {
         };
     }
 
-    private static long size(Node node) {
+    /** An estimate of the bytes of the data and the ACL in a request. */
+    static long size(Node node) {
         return (node.data() == null ? 0 : node.data().length()) + HeapBytes.ofAcl(node.acl());
+    }
+
+    /** An estimate of the other bytes of an operation. */
+    static long size(String path) {
+        return OPERATION_BYTES + (long) JuteWriter.utf8Length(path);
     }
 
     private void add(long contentBytes, Operation... together)
             throws IOException, InterruptedException {
-        long more =
-                contentBytes
-                        + (long) together.length
-                                * (OPERATION_BYTES + JuteWriter.utf8Length(together[0].path()));
+        long more = contentBytes + together.length * size(together[0].path());
         if (batch.size() >= OPERATIONS_MAX || bytes + more > BYTES_MAX) {
             send();
         }
@@ -173,7 +176,9 @@ final class StepWriter implements Step.Visitor {
                             + written
                             + " writes: "
                             + reason(e)
-                            + ". Run the command again to continue",
+                            + (isLasting(e.code())
+                                    ? ". Another run stops there, too, until that is changed"
+                                    : ". Run the command again to continue"),
                     e);
         }
         reply = null;
@@ -226,13 +231,34 @@ final class StepWriter implements Step.Visitor {
         return Paths.name(path).equals(SEQUENCE_CHILD) || Paths.name(path).equals(OPTIONAL_CHILD);
     }
 
-    private static String reason(ClientException e) {
+    /** Whether the subtree is not as the write has expected it. */
+    static boolean isConflict(ErrorCode code) {
+        return switch (code) {
+            case NODEEXISTS, NONODE, BADVERSION, NOTEMPTY, NOCHILDRENFOREPHEMERALS -> true;
+            default -> false;
+        };
+    }
+
+    private static boolean isLasting(ErrorCode code) {
+        return switch (code) {
+            case NOAUTH, INVALIDACL, UNIMPLEMENTED, QUOTAEXCEEDED, BADARGUMENTS, MARSHALLINGERROR ->
+                    true;
+            default -> false;
+        };
+    }
+
+    static String reason(ClientException e) {
+        if (isConflict(e.code())) {
+            return "another client has changed the subtree";
+        }
         return switch (e.code()) {
             case NOAUTH ->
                     "an ACL forbids the write. Use --auth-file with the owner or the super user, or"
                             + " --local";
-            case NODEEXISTS, NONODE, BADVERSION, NOTEMPTY ->
-                    "another client has changed the subtree";
+            case INVALIDACL ->
+                    "the servers do not accept its ACL. An entry is mistyped, or the servers have"
+                            + " no authProvider for its scheme";
+            case QUOTAEXCEEDED -> "a quota forbids the write";
             case UNIMPLEMENTED ->
                     "the servers do not support this kind of znode. TTL znodes need"
                             + " extendedTypesEnabled=true";

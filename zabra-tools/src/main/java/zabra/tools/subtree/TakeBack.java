@@ -53,7 +53,9 @@ public final class TakeBack implements PastMerge {
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
         FilesEnd end = new FilesEnd(past);
-        steps(shown.record(plan), end::compare);
+        Trial trial = new Trial(client, shown.record(plan));
+        steps(trial, end::compare);
+        trial.finish();
         end.warning().ifPresent(plan::warn);
     }
 

@@ -32,7 +32,9 @@ public final class Undo implements PastMerge {
 
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
-        steps(shown.record(plan));
+        Trial trial = new Trial(client, shown.record(plan));
+        steps(trial);
+        trial.finish();
     }
 
     /** Compares again, because the user may have thought about the plan for a long time. */

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.tools.connect.TestServer;
+import zabra.tools.history.Scratch;
 
 /** Exports of a running server, and what import makes of them. */
 final class ExportTest {
@@ -135,19 +137,60 @@ final class ExportTest {
         }
     }
 
+    private static String edited() {
+        return new String(whole, UTF_8).replaceFirst("\"crc32c\":\\d+", "\"crc32c\":\"edited\"");
+    }
+
+    private List<String> sortedPaths(String export, long heapBytes) throws Exception {
+        Path file = Files.writeString(home.resolve("edited"), export);
+        List<String> paths = new ArrayList<>();
+        CheckedExport.of(file, "edited", new Scratch(home, heapBytes))
+                .read(nodes -> {
+                    for (Node node = nodes.next(); node != null; node = nodes.next()) {
+                        paths.add(node.path());
+                    }
+                });
+        return paths;
+    }
+
     @Test
-    void anEditedExportMustStayInOrder() throws IOException {
-        String edited =
-                new String(whole, UTF_8).replaceFirst("\"crc32c\":\\d+", "\"crc32c\":\"edited\"");
-        assertThat(read(edited.replace("binary", "other").getBytes(UTF_8)))
-                .map(Node::path)
-                .contains("/app/a/other");
-        for (String path : List.of("/app/A", "/app/a", "/app/b/c", "/else", "/app/b/")) {
-            assertThatIOException()
-                    .as(path)
-                    .isThrownBy(() -> read(edited.replace("/app/a-", path).getBytes(UTF_8)))
-                    .withMessageContaining("line 5");
+    void linesInAnyOrderAreSortedWithAndWithoutRoomInTheHeap() throws Exception {
+        List<String> lines = new ArrayList<>(edited().lines().toList());
+        for (int seed = 0; seed < 20; seed++) {
+            Collections.shuffle(lines.subList(1, lines.size() - 1), new Random(seed));
+            assertThat(sortedPaths(String.join("\n", lines), seed * 100L))
+                    .as("seed %d", seed)
+                    .containsExactly("/app", "/app/a", "/app/a/binary", "/app/a-");
         }
+    }
+
+    @Test
+    void aRenamedSubtreeAndAShortNewLineAreImported() throws Exception {
+        String added =
+                "{\"path\":\"/app/A\",\"data\":\"new\",\"acl\":[\"world:anyone:r\"],\"kind\":\"persistent\"}\n";
+        String text =
+                edited().replaceAll("/app/a\\b(?!-)", "/app/z")
+                        .replace("{\"end\"", added + "{\"end\"")
+                        .replace("\"znodes\":4", "\"znodes\":5");
+        planImport(text.getBytes(UTF_8), "/edited").apply(_ -> {});
+        assertThat(client.children("/edited").await().names())
+                .containsExactlyInAnyOrder("A", "a-", "z");
+        assertThat(client.get("/edited/A").await().data()).asString(UTF_8).isEqualTo("new");
+        assertThat(client.get("/edited/z/binary").await().data()).isEqualTo(BINARY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/app/a, line 5: /app/a is also in line 3",
+        "/app/b/c, line 5: /app/b/c needs a line for its parent /app/b",
+        "/else, 'line 5: the path is invalid, or outside /app'",
+        "/app/b/, 'line 5: the path is invalid, or outside /app'"
+    })
+    void aPathThatHasNoPlaceIsRefusedInItsLine(String path, String message) {
+        assertThatIOException()
+                .isThrownBy(() ->
+                        planImport(edited().replace("/app/a-", path).getBytes(UTF_8), "/none"))
+                .withMessageEndingWith(message);
     }
 
     @Test
