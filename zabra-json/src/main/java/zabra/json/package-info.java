@@ -1,2 +1,5 @@
-/** Reads and writes JSON. No other package uses the JSON library. */
+/**
+ * Reads and writes JSON, and decodes the files that people write. No other package uses the JSON
+ * library.
+ */
 package zabra.json;

@@ -21,8 +21,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
+import zabra.cli.terminal.TextEncoding;
 import zabra.client.ConnectString;
-import zabra.storage.EditedLines;
+import zabra.json.EditedLines;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Credential;
 import zabra.tools.data.DataLocation;
@@ -78,6 +79,11 @@ public final class ConnectionOptions {
     private CommandSpec command;
     private Path local;
     private String localArgument;
+
+    /** Null until the files are read. They are read once, because each may be a pipe. */
+    private ClientSettings settings;
+
+    private List<Credential> credentials;
 
     /** With all options. */
     public ConnectionOptions() {
@@ -234,11 +240,22 @@ public final class ConnectionOptions {
 
     /** The TLS and SASL settings, from the options and from the JVM's flags. */
     public ClientSettings settings() throws IOException {
-        return ClientSettings.read(tls, properties)
-                .withOptionalLogin(warning -> err().println("zabra: " + warning));
+        if (settings == null) {
+            settings =
+                    ClientSettings.read(tls, properties, text -> err().println("warning: " + text))
+                            .withOptionalLogin(warning -> err().println("zabra: " + warning));
+        }
+        return settings;
     }
 
     public List<Credential> credentials() throws IOException {
+        if (credentials == null) {
+            credentials = List.copyOf(readCredentials());
+        }
+        return credentials;
+    }
+
+    private List<Credential> readCredentials() throws IOException {
         List<Credential> all = new ArrayList<>();
         for (String text : auth) {
             all.add(Credential.parse(text));
@@ -247,7 +264,7 @@ public final class ConnectionOptions {
         for (int i = 0; i < lines.size(); i++) {
             try {
                 if (!lines.get(i).isBlank()) {
-                    all.add(Credential.parse(lines.get(i).strip()));
+                    all.add(Credential.parse(lines.get(i)));
                 }
             } catch (IOException e) {
                 throw new IOException(
@@ -270,7 +287,7 @@ public final class ConnectionOptions {
                                 "warning: %s is empty, so it gives no login. It needs a line such as digest:super:PASSWORD"
                                         .formatted(authFile));
             }
-            return text.lines().toList();
+            return text.lines().map(EditedLines::strip).toList();
         } catch (CharacterCodingException e) {
             throw new IOException(authFile + ": not UTF-8 text", e);
         }
@@ -291,7 +308,9 @@ public final class ConnectionOptions {
     /** The zoo.cfg or data directory of the local server. */
     public DataLocation location() {
         if (localArgument != null && !isPlace(localArgument)) {
-            throw usage("'" + localArgument + "' is no zoo.cfg and no data directory");
+            throw usage(
+                    TextEncoding.pathProblem(localArgument)
+                            .orElse("'" + localArgument + "' is no zoo.cfg and no data directory"));
         }
         return new DataLocation(local, null);
     }

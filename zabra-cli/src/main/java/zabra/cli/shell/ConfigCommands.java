@@ -1,16 +1,20 @@
 package zabra.cli.shell;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
-import zabra.storage.EditedLines;
+import zabra.json.EditedLines;
 
 /** Commands about the membership of the ensemble. */
 final class ConfigCommands {
@@ -131,13 +135,21 @@ final class ConfigCommands {
                 .collect(Collectors.joining(","));
     }
 
+    /** The file has the syntax of Java's properties, as in ZooKeeper. */
     private static String file(Path path) throws ShellException, IOException {
+        Properties entries = new Properties();
+        try {
+            entries.load(new StringReader(EditedLines.asciiText(Files.readAllBytes(path))));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(path + ": " + e.getMessage(), e);
+        }
         List<String> servers = new ArrayList<>();
-        for (String line : EditedLines.text(path).lines().toList()) {
-            String entry = line.strip();
+        for (String key : new TreeSet<>(entries.stringPropertyNames())) {
+            String name = EditedLines.strip(key);
+            String entry = name + "=" + EditedLines.strip(entries.getProperty(key));
             if (entry.startsWith(SERVER)) {
                 servers.add(entry);
-            } else if (!entry.isEmpty() && entry.charAt(0) != '#' && !entry.startsWith(VERSION)) {
+            } else if (!name.isEmpty() && !name.startsWith("#") && !entry.startsWith(VERSION)) {
                 throw new ShellException(
                         "Error processing " + path + ": '" + entry + "' is no server.N=...");
             }

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
+import zabra.json.EditedLines;
 
 /**
  * One section of a JAAS file. The login modules of ZooKeeper and Kafka need not be there: their
@@ -46,7 +47,18 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
             AppConfigurationEntry[] entries = file.getAppConfigurationEntry(name);
             return entries == null ? null : new JaasSection(name, file, Arrays.asList(entries));
         } catch (NoSuchAlgorithmException | RuntimeException e) {
+            refuseWide(path);
             throw invalid(path, e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    private static void refuseWide(Path path) throws IOException {
+        try {
+            if (Files.isRegularFile(path)) {
+                EditedLines.refuseWide(Files.readAllBytes(path));
+            }
+        } catch (IOException e) {
+            throw new IOException("the JAAS file " + path + " is invalid: " + e.getMessage(), e);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import zabra.storage.EditedLines;
+import zabra.json.EditedLines;
 
 /** Reads a directory that has a password file for each user, as Kubernetes mounts a Secret. */
 public final class UsersDirectory {

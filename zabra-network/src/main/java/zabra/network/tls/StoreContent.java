@@ -20,7 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import zabra.storage.EditedLines;
+import zabra.json.EditedLines;
 
 /**
  * What a store's file held at one moment, and the password that belonged to it: both are renewed,
@@ -110,7 +110,11 @@ final class StoreContent {
 
     private static byte[] read(StoreOptions options, Path file, String what) throws TlsException {
         try {
-            return Files.readAllBytes(file);
+            byte[] bytes = Files.readAllBytes(file);
+            if (EditedLines.asciiText(bytes).contains("-----BEGIN ")) {
+                EditedLines.refuseWide(bytes);
+            }
+            return bytes;
         } catch (NoSuchFileException e) {
             throw new TlsException(options + ": " + what + " does not exist", e);
         } catch (AccessDeniedException e) {

@@ -28,7 +28,7 @@ public record TextFile(String text, boolean hasMark) {
     /**
      * @throws IOException if it cannot be read, or is no such text; the message says why
      */
-    static TextFile read(Path file) throws IOException {
+    public static TextFile read(Path file) throws IOException {
         String text;
         try {
             text = Files.readString(file, StandardCharsets.ISO_8859_1);

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import zabra.json.EditedLines;
 import zabra.peer.access.RuleText;
-import zabra.storage.EditedLines;
 
 /** Reads a file of rules as an editor has saved it. */
 public final class RuleFile {

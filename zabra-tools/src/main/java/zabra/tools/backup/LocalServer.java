@@ -63,7 +63,8 @@ public record LocalServer(DataLocation location, InetSocketAddress address, Conn
     /** A name from the file {@code myid}. */
     public String name() throws IOException {
         Path myid = location.dirs().data().resolve("myid");
-        return "server" + (Files.exists(myid) ? Files.readString(myid).replaceAll("\\D", "") : "");
+        return "server"
+                + (Files.exists(myid) ? TextFile.firstLine(myid).replaceAll("\\D", "") : "");
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -17,10 +18,10 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import zabra.json.EditedLines;
 import zabra.network.tls.CertificateUse;
 import zabra.network.tls.PemFile;
 import zabra.storage.DurableFiles;
-import zabra.storage.EditedLines;
 
 /** Reads and writes certificates and EC keys as text. */
 final class PemFiles {
@@ -55,7 +56,11 @@ final class PemFiles {
 
     private static PemFile read(Path file, char @Nullable [] password)
             throws IOException, GeneralSecurityException {
-        return PemFile.read(EditedLines.text(file).getBytes(UTF_8), password);
+        return PemFile.read(content(file).getBytes(UTF_8), password);
+    }
+
+    private static String content(Path file) throws IOException {
+        return EditedLines.asciiText(Files.readAllBytes(file));
     }
 
     static void write(Path file, List<X509Certificate> certificates)
@@ -77,7 +82,7 @@ final class PemFiles {
             throws IOException, GeneralSecurityException {
         PrivateKey key = readKey(file);
         String text = block("PRIVATE KEY", encode(new KeyPair(certificate.getPublicKey(), key)));
-        if (new Authority(certificate, key).hasItsKey() && !EditedLines.text(file).contains(text)) {
+        if (new Authority(certificate, key).hasItsKey() && !content(file).contains(text)) {
             DurableFiles.replace(file, out -> out.write(text.getBytes(UTF_8)));
         }
     }

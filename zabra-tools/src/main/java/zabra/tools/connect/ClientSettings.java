@@ -3,9 +3,7 @@ package zabra.tools.connect;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.Socket;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +27,7 @@ import zabra.network.tls.StoreType;
 import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsOptions;
 import zabra.server.config.ServerConfig;
-import zabra.storage.EditedLines;
+import zabra.server.config.TextFile;
 
 /**
  * The TLS and SASL settings of a command. They come from the option {@code --tls}, and from the
@@ -38,6 +36,10 @@ import zabra.storage.EditedLines;
  */
 public final class ClientSettings {
     private static final String SSL = "zookeeper.ssl.";
+
+    /** A line that is no comment, and has such a character. */
+    private static final Pattern BEYOND_ASCII = Pattern.compile("\\s*+(?![#!]).*?\\P{ASCII}");
+
     private static final Pattern FLAG = Pattern.compile("(?<!\\S)-D([^=\\s]+)=(\\S*)");
 
     private final Properties values;
@@ -58,21 +60,34 @@ public final class ClientSettings {
      * @param file properties that override those of the JVM; or null
      */
     public static ClientSettings read(Path tlsDirectory, Path file) throws IOException {
-        Properties values = new Properties();
-        values.putAll(System.getProperties());
-        if (file != null) {
-            values.load(new StringReader(content(file)));
-        }
-        return new ClientSettings(values, tlsDirectory, null);
+        return read(tlsDirectory, file, _ -> {});
     }
 
-    /** Unicode, or else Latin-1, the encoding of Java's properties files. */
-    private static String content(Path file) throws IOException {
-        try {
-            return EditedLines.text(file);
-        } catch (CharacterCodingException _) {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+    /** The same, and it warns of each line that may be read otherwise than an editor shows it. */
+    public static ClientSettings read(Path tlsDirectory, Path file, Consumer<String> warnings)
+            throws IOException {
+        Properties values = new Properties();
+        values.putAll(System.getProperties());
+        if (file == null) {
+            return new ClientSettings(values, tlsDirectory, null);
         }
+        try {
+            String text = TextFile.read(file).text();
+            values.load(new StringReader(text));
+            List<String> lines = text.lines().toList();
+            for (int i = 0; i < lines.size(); i++) {
+                if (BEYOND_ASCII.matcher(lines.get(i)).lookingAt()) {
+                    warnings.accept(
+                            "%s: line %d: characters beyond ASCII are read as Latin-1, as in ZooKeeper. Write a letter as \\uXXXX, and remove an invisible character"
+                                    .formatted(file, i + 1));
+                }
+            }
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+        return new ClientSettings(values, tlsDirectory, null);
     }
 
     /**

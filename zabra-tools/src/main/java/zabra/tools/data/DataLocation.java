@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import zabra.json.EditedLines;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.DirectoryIdentity;
 import zabra.storage.DirectoryLock;
-import zabra.storage.EditedLines;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StoredHistory;
 
@@ -112,7 +112,7 @@ public record DataLocation(Path place, Path log) {
     private DataDirs find() throws IOException {
         FileSystemDisk.checkReachable(place);
         if (!isConfigured()) {
-            return new DataDirs(place, log == null ? place : log, false);
+            return DataDirs.of(place, log == null ? place : log, false);
         }
         if (log != null) {
             throw new IOException(place + " says where the log is: remove --log");

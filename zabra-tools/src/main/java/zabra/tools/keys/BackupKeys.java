@@ -16,6 +16,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import zabra.json.EditedLines;
 import zabra.storage.DurableFiles;
 import zabra.storage.FailureText;
 
@@ -44,6 +46,13 @@ public final class BackupKeys {
     private static final int FILE_BYTES_MAX = 1 << 16;
     private static final String HOW =
             "Give its key with --key-file, " + FILE_VARIABLE + " or " + VARIABLE;
+
+    /**
+     * A comment ends with its line. But the heading of {@link #newEntry} ends before its key,
+     * because a vault or an unquoted variable may have joined the two lines.
+     */
+    private static final Pattern COMMENT =
+            Pattern.compile("# key \\p{XDigit}{8}(?=\\h+" + KEY_START + ")|#.*");
 
     private record Key(String secret, String publicKey, String id) {}
 
@@ -86,8 +95,7 @@ public final class BackupKeys {
             throw new IOException(file + " is a directory, not a key file");
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8)
-                    .replace("\ufeff", "");
+            return EditedLines.asciiText(in.readNBytes(FILE_BYTES_MAX));
         } catch (IOException e) {
             String cure =
                     e instanceof AccessDeniedException
@@ -99,7 +107,8 @@ public final class BackupKeys {
 
     private static BackupKeys parse(String text, String origin, Path file) throws IOException {
         List<Key> keys = new ArrayList<>();
-        for (String word : text.replaceAll("#.*", "").split("[\\s,]+", -1)) {
+        for (String written : COMMENT.matcher(text).replaceAll("").split("[\\s\\h,]+", -1)) {
+            String word = EditedLines.strip(written);
             if (word.startsWith(KEY_START + "PQ-") || word.startsWith("AGE-PLUGIN-")) {
                 throw new IOException(
                         origin
@@ -122,7 +131,11 @@ public final class BackupKeys {
             }
         }
         if (keys.isEmpty()) {
-            throw new IOException(origin + " has no key. 'zabra backup-key' makes one");
+            throw new IOException(
+                    origin
+                            + (text.contains(KEY_START)
+                                    ? " has its key in a comment. Put the key on a line of its own"
+                                    : " has no key. 'zabra backup-key' makes one"));
         }
         return new BackupKeys(List.copyOf(keys), origin, file);
     }
@@ -161,7 +174,7 @@ public final class BackupKeys {
     /** Puts a new key before those of a file. */
     public static BackupKeys add(Path file) throws IOException {
         read(file);
-        byte[] bytes = (newEntry() + Files.readString(file)).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = (newEntry() + text(file)).getBytes(StandardCharsets.UTF_8);
         DurableFiles.replace(file, out -> out.write(bytes));
         return read(file);
     }

@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
 import zabra.admin.export.ExportWriter;
 import zabra.admin.export.Node;
 import zabra.admin.export.NodeJson;
-import zabra.storage.EditedLines;
+import zabra.json.EditedLines;
 import zabra.json.JsonReader;
 import zabra.protocol.Paths;
 

@@ -151,6 +151,22 @@ final class BackupKeysTest {
         assertThat(BackupKeys.read(file).id()).isEqualTo(keys.id());
     }
 
+    @Test
+    void aVaultMayJoinTheLinesButAKeyInACommentDoesNotCount() throws IOException {
+        List<String> ids = BackupKeys.add(file).ids();
+        List<String> lines = Files.readAllLines(file);
+        Files.writeString(file, String.join(" ", lines));
+        assertThat(BackupKeys.read(file).ids()).isEqualTo(ids);
+        Files.writeString(file, "# created today " + lines.getLast());
+        assertThatThrownBy(() -> BackupKeys.read(file)).hasMessageContaining("in a comment");
+    }
+
+    @Test
+    void aKeyIsAddedToAFileInAnotherEncoding() throws IOException {
+        Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
+        assertThat(BackupKeys.add(file).ids()).hasSize(2).endsWith(keys.id());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 100, 5000})
     void readsFromAPipeThatGivesFewBytesAtATime(int count) throws IOException {

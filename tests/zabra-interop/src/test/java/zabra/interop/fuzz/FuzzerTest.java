@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FuzzerTest {
     private static final Pattern NEEDED =
             Pattern.compile(
-                    "(test-)?classes|zabra|jazzer|assertj|junit|opentest4j|slf4j|logback|jctools|snappy|netty-pkitesting");
+                    "(test-)?classes|zabra|jazzer|assertj|junit|opentest4j|slf4j|logback|jackson-core|jctools|snappy|netty-pkitesting");
 
     /**
      * Jazzer scans its whole class path. With all libraries of this module, that fills the heap.

@@ -1,7 +1,5 @@
 package zabra.tools.s3.sdk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,7 @@ import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.profiles.ProfileFile;
+import zabra.json.EditedLines;
 
 /** A profile in AWS's files {@code credentials} and {@code config}. It follows their changes. */
 final class Profile {
@@ -86,7 +85,7 @@ final class Profile {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new IOException("cannot read the file " + file);
         }
-        return new String(Files.readAllBytes(file), UTF_8).replace("\uFEFF", "");
+        return EditedLines.asciiText(Files.readAllBytes(file));
     }
 
     /** Empty if the profile says nothing about keys. */
