@@ -69,11 +69,11 @@ final class FileWritesTest {
                     "zabra.cli.shell.ReadCommands",
                     // They write temporary files.
                     "zabra.bench.load.GroupCommit",
-                    "zabra.cli.history.ImportCommand",
                     "zabra.server.data.UploadedSnapshot",
                     "zabra.testkit.IsolatedHost",
                     "zabra.testkit.ServerSlot",
                     "zabra.tools.aot.TrainingServer",
+                    "zabra.tools.data.InputFile",
                     "zabra.tools.history.SortedRuns");
 
     @Test

@@ -13,6 +13,7 @@ import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ProgressLine;
 import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.Subcommand;
+import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
@@ -87,9 +88,18 @@ public final class BackupCommand extends Subcommand {
             throw report.usage("--server and --client-configuration need --to");
         }
 
+        if (out instanceof StandardOutput && TerminalWriter.isTerminal(1)) {
+            throw report.usage(
+                    "Standard output is a terminal, which would damage the archive. Add >"
+                            + " backup.zip. With kubectl exec, docker exec or ssh, leave out -t");
+        }
         BackupKeys keys = key.keys();
+        if (!keys.isEmpty()) {
+            // An encrypted archive cannot even have the summary after its end.
+            refuseTextInArchive();
+        }
         if (out instanceof StandardOutput standard && !standard.closeToOthers()) {
-            report.warn(
+            warn(
                     "Other users of this machine may read the archive, because this user cannot"
                             + " change the mode of its file. Run chmod o= on that file, and set"
                             + " umask 027 before the next backup");
@@ -102,7 +112,7 @@ public final class BackupCommand extends Subcommand {
             OutputStream archive = keys.encrypted(guarded);
             Backup.Summary summary =
                     BackupTool.write(
-                            directories.location(), progress.watch(archive, "Wrote"), report::warn);
+                            directories.location(), progress.watch(archive, "Wrote"), this::warn);
             archive.close();
             out.close();
             progress.clear();
@@ -120,6 +130,18 @@ public final class BackupCommand extends Subcommand {
             return report.isJson() && report.err().checkError() ? 1 : 0;
         } finally {
             progress.clear();
+        }
+    }
+
+    private void warn(String text) {
+        report.warn(text);
+        refuseTextInArchive();
+    }
+
+    private void refuseTextInArchive() {
+        if (out instanceof StandardOutput standard && standard.takesStandardError()) {
+            throw report.usage(
+                    "Standard error goes into the archive, and damages it. Leave out 2>&1");
         }
     }
 

@@ -75,7 +75,7 @@ public final class RestoreCommand extends Subcommand {
                 tool.putBack();
             }
             InputStream input =
-                    options.decrypted(
+                    options.plain(
                             new BufferedInputStream(
                                     progress.watch(file == null ? in : file, "Read")));
             if (options.startsNewEpoch(input)) {

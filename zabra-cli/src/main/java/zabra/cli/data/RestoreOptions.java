@@ -17,8 +17,10 @@ import zabra.cli.terminal.Report;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.protocol.Zxid;
 import zabra.recovery.Request.EpochChoice;
+import zabra.tools.backup.ObjectStore;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
+import zabra.tools.data.InputFile;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.FileKind;
 import zabra.tools.history.Moment;
@@ -164,7 +166,13 @@ final class RestoreOptions {
         if (from == null) {
             return plan ? directories.location().place().toString() : null;
         }
-        return from.equals("-") ? null : from;
+        return from.equals("-") || from.equals("/dev/stdin") ? null : from;
+    }
+
+    /** Whether the source has no name that another command could use. */
+    boolean isPiped() {
+        String place = place();
+        return place == null || (!ObjectStore.isRemote(place) && InputFile.isPipe(Path.of(place)));
     }
 
     RestoreTool target() throws IOException {
@@ -227,12 +235,12 @@ final class RestoreOptions {
                 : null;
     }
 
-    /** Decrypts the input, if that is the source. */
-    InputStream decrypted(InputStream input) throws IOException {
+    /** Decompresses and decrypts the input, if that is the source. */
+    InputStream plain(InputStream input) throws IOException {
         if (place() == null) {
-            return key.keys().decrypted("standard input", input);
+            return InputFile.plain("standard input", input, key.keys());
         }
-        return mode == Mode.EXACT ? key.keys().decrypted(place(), input) : input;
+        return mode == Mode.EXACT ? InputFile.plain(place(), input, key.keys()) : input;
     }
 
     boolean startsNewEpoch(InputStream input) throws IOException {
@@ -242,10 +250,7 @@ final class RestoreOptions {
     }
 
     private static boolean isSnapshot(InputStream input) throws IOException {
-        input.mark(FileKind.HEAD_LENGTH);
-        byte[] head = input.readNBytes(FileKind.HEAD_LENGTH);
-        input.reset();
-        return FileKind.of(head) == FileKind.SNAPSHOT;
+        return FileKind.of(InputFile.head(input)) == FileKind.SNAPSHOT;
     }
 
     /** In a container, the dataDir may be the only place to write. */
@@ -270,7 +275,7 @@ final class RestoreOptions {
         if (create) {
             line.add("--create");
         }
-        if (place() != null) {
+        if (!isPiped()) {
             line.add("--from", place());
         }
         line.add(key.words().toArray());

@@ -75,8 +75,7 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         report.say(tree.text());
         text.sayRules(restore.rules(), options.adviceOnRules(), json);
         String line =
-                (options.place() == null ? ", with the same standard input:\n  " : ":\n  ")
-                        + command;
+                (options.isPiped() ? ", with the same standard input:\n  " : ":\n  ") + command;
         String advice = "Nothing was changed. Stop all servers, and run this on each one" + line;
         if (!options.applies()) {
             findObstacle(json);

@@ -18,6 +18,7 @@ import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.protocol.MarshallingException;
 import zabra.tools.backup.ObjectStore;
+import zabra.tools.data.InputFile;
 import zabra.tools.files.LogTool;
 import zabra.tools.history.FileKind;
 
@@ -90,6 +91,9 @@ public final class LogCommand extends Subcommand {
 
     @Override
     protected int run() throws IOException, InterruptedException {
+        if (places.size() == 1 && !search.isUsed() && !ObjectStore.isRemote(places.getFirst())) {
+            places = List.of(unpacked(places.getFirst()));
+        }
         if (places.size() == 1 && !search.isUsed() && !isHistory(places.getFirst())) {
             return readFile(Path.of(places.getFirst()), report.isJson());
         }
@@ -100,6 +104,20 @@ public final class LogCommand extends Subcommand {
             search.only(parse(zxid));
         }
         return search.search(places, report);
+    }
+
+    /** The kind of a file decides how it is printed, and shows only after the unpacking. */
+    private String unpacked(String place) throws IOException {
+        Path file = Path.of(place);
+        if (!InputFile.needsUnpacking(file)) {
+            return place;
+        }
+        if (chop || recover) {
+            throw report.usage(
+                    "--chop and --recover write beside the log, so they take no pipe and no"
+                            + " compressed file");
+        }
+        return InputFile.unpacked(file).toString();
     }
 
     private static boolean isHistory(String place) throws IOException {

@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.server.run.ServerExit;
+import zabra.tools.data.InputFile;
 import zabra.tools.files.SizeDifference;
 import zabra.tools.files.SizeTree;
 import zabra.tools.files.SnapshotFile;
@@ -81,7 +82,7 @@ public final class SnapshotCommand extends Subcommand {
     @Override
     protected int run() throws IOException {
         for (Path each : right == null ? List.of(file) : List.of(file, right)) {
-            if (!Files.isRegularFile(each)) {
+            if (!Files.isRegularFile(each) && !InputFile.isPipe(each)) {
                 return fail(
                         "",
                         Failure.invalid("File '" + each + "' does not exist."),
@@ -89,9 +90,9 @@ public final class SnapshotCommand extends Subcommand {
             }
         }
         PrintWriter out = report.out();
-        SnapshotFile snapshot = new SnapshotFile(file);
+        SnapshotFile snapshot = new SnapshotFile(InputFile.unpacked(file));
         if (right != null) {
-            SizeTree rightSizes = new SnapshotFile(right).sizes();
+            SizeTree rightSizes = new SnapshotFile(InputFile.unpacked(right)).sizes();
             SizeDifference difference = new SizeDifference(bytes, nodes, out);
             if (report.isJson()) {
                 difference.printJson(snapshot.sizes().levels(), rightSizes.levels());

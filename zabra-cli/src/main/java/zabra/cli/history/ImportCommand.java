@@ -1,8 +1,8 @@
 package zabra.cli.history;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,6 +13,7 @@ import zabra.cli.client.Connections;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
+import zabra.tools.data.InputFile;
 import zabra.tools.subtree.Import;
 import zabra.tools.subtree.Plan;
 
@@ -54,24 +55,17 @@ public final class ImportCommand extends Subcommand {
     }
 
     private int importFile() throws IOException, InterruptedException {
-        boolean piped = file.toString().equals("-");
-        if (!piped && Files.isRegularFile(file)) {
-            return run(file, file.toString());
+        if (file.toString().equals("-")) {
+            // The export is read more than once.
+            return run(InputFile.copy("standard input", System.in), "standard input");
         }
-        if (!piped && Files.isDirectory(file)) {
+        if (Files.isDirectory(file)) {
             throw new IOException(file + " is a directory. Name the file of an export");
         }
-        // The export is read twice.
-        Path copy = Files.createTempFile("zabra-import", ".jsonl");
-        copy.toFile().deleteOnExit();
-        try (OutputStream out = Files.newOutputStream(copy)) {
-            if (piped) {
-                System.in.transferTo(out);
-            } else {
-                Files.copy(file, out);
-            }
+        if (Files.notExists(file)) {
+            throw new NoSuchFileException(file.toString());
         }
-        return run(copy, piped ? "standard input" : file.toString());
+        return run(InputFile.unpacked(file), file.toString());
     }
 
     private int run(Path export, String name) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import zabra.tools.data.InputFile;
 import zabra.tools.keys.BackupKeys;
 
 /**
@@ -42,11 +43,16 @@ public class KeyOptions {
         return file == null ? BackupKeys.of(System.getenv()) : BackupKeys.read(file);
     }
 
-    /** These options as the user has given them, for a command that is printed. */
+    /**
+     * These options as the user has given them, for a command that is printed. The name of a pipe
+     * would not work again.
+     */
     public final List<String> words() {
         if (none) {
             return List.of("--no-key");
         }
-        return file == null ? List.of() : List.of("--key-file", file.toString());
+        return file == null
+                ? List.of()
+                : List.of("--key-file", InputFile.isPipe(file) ? "KEY_FILE" : file.toString());
     }
 }

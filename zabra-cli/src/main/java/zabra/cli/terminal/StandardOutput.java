@@ -81,6 +81,16 @@ public final class StandardOutput extends OutputStream {
         }
     }
 
+    /** Whether standard error goes into the same file or pipe. {@code /dev/null} does not count. */
+    public boolean takesStandardError() {
+        try {
+            return Files.isSameFile(FILE, Path.of("/dev/stderr"))
+                    && !Files.isSameFile(FILE, Path.of("/dev/null"));
+        } catch (IOException noSuchNames) {
+            return false;
+        }
+    }
+
     /**
      * Whether a write has failed, unless the reader of a pipe wanted no more, as {@code head} does.
      */

@@ -40,11 +40,16 @@ public final class BackupTool {
         }
     }
 
-    /** Whether the file begins like a backup. */
+    /** Whether the file begins like a backup, or may be a backup in a pipe or a compressed file. */
     public static boolean isBackup(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            String head = new String(in.readNBytes(4), StandardCharsets.ISO_8859_1);
-            return head.equals("PK\3\4") || head.equals(BackupKeys.MAGIC);
+        try {
+            if (InputFile.needsUnpacking(file)) {
+                return true;
+            }
+            try (InputStream in = Files.newInputStream(file)) {
+                String head = new String(in.readNBytes(4), StandardCharsets.ISO_8859_1);
+                return head.equals("PK\3\4") || head.equals(BackupKeys.MAGIC);
+            }
         } catch (IOException e) {
             return false;
         }
@@ -56,7 +61,8 @@ public final class BackupTool {
      */
     public static void verify(Path file, Archive.Reader reader) throws IOException {
         try (InputStream stored = Files.newInputStream(file)) {
-            InputStream in = BackupKeys.of(System.getenv()).decrypted(file.toString(), stored);
+            InputStream in =
+                    InputFile.plain(file.toString(), stored, BackupKeys.of(System.getenv()));
             Archive.inspect(in, Path.of(System.getProperty("java.io.tmpdir")), reader);
         }
     }

@@ -1,11 +1,13 @@
 package zabra.tools.history;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import zabra.storage.SnapshotReader;
+import zabra.tools.data.InputFile;
 import zabra.tools.keys.BackupKeys;
 
 /** What a file is, by its first bytes. */
@@ -14,9 +16,6 @@ public enum FileKind {
     SNAPSHOT,
     BACKUP,
     OTHER;
-
-    /** The number of bytes that decide. */
-    public static final int HEAD_LENGTH = 4;
 
     public static FileKind of(byte[] head) {
         return switch (new String(head, StandardCharsets.ISO_8859_1)) {
@@ -28,8 +27,8 @@ public enum FileKind {
     }
 
     public static byte[] head(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(HEAD_LENGTH);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            return InputFile.head(in);
         }
     }
 }

@@ -12,6 +12,7 @@ import zabra.storage.DiskFile;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StoredHistory;
+import zabra.tools.data.InputFile;
 
 /** Shows some files of a directory under the names that a server would give them. */
 final class SingleFiles extends DelegatingDisk {
@@ -27,6 +28,12 @@ final class SingleFiles extends DelegatingDisk {
         FileSystemDisk disk = directoryOf(files.getFirst());
         Map<String, String> names = new TreeMap<>();
         for (Path file : files) {
+            if (InputFile.needsUnpacking(file)) {
+                throw new IOException(
+                        file
+                                + " is compressed, or is a pipe. To read several logs, unpack them"
+                                + " into one directory");
+            }
             if (!directoryOf(file).directory().equals(disk.directory())) {
                 throw new IOException("the log files must be in one directory");
             }

@@ -37,6 +37,7 @@ import zabra.tools.backup.PieceStore;
 import zabra.tools.backup.Series;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.DirectorySwap;
+import zabra.tools.data.InputFile;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.keys.BackupKeys;
 import zabra.tools.s3.Retries;
@@ -47,6 +48,8 @@ import zabra.tree.DataTree;
  * or log files.
  */
 public final class Source implements Closeable {
+    private static final String EMPTY = " is empty. If it is a backup, the backup has failed";
+
     private final List<History> histories = new ArrayList<>();
     private final Map<String, List<String>> damagedRecords = new HashMap<>();
     private final Map<String, Series> series = new HashMap<>();
@@ -131,6 +134,10 @@ public final class Source implements Closeable {
             return;
         }
         FileSystemDisk.refuseBrokenLink(path);
+        if (InputFile.needsUnpacking(path)) {
+            unpack(place, path);
+            return;
+        }
         byte[] head = FileKind.head(path);
         if (FileKind.of(head) == FileKind.SNAPSHOT && !keys.isEmpty()) {
             throw keys.notEncrypted(place);
@@ -142,24 +149,14 @@ public final class Source implements Closeable {
                             new History(
                                     place,
                                     SingleFiles.snapshot(path, SnapshotReader.extension(head))));
-            case BACKUP -> {
-                try (InputStream in = Files.newInputStream(path)) {
-                    unpack(place, keys.decrypted(place, in));
-                } catch (StorageException e) {
-                    // The decryption names the file itself.
-                    throw !keys.isEmpty()
-                            ? e
-                            : new StorageException(e.kind(), place + ": " + e.getMessage(), e);
-                }
-            }
+            case BACKUP -> unpack(place, path);
             case OTHER -> {
                 try {
                     addServer(new DataLocation(path, log), notes);
                 } catch (IOException e) {
                     // An empty zoo.cfg is valid if environment variables give the settings.
                     if (head.length == 0 && e.getCause() instanceof ConfigException) {
-                        throw new IOException(
-                                place + " is empty. If it is a backup, the backup has failed", e);
+                        throw new IOException(place + EMPTY, e);
                     }
                     throw e;
                 }
@@ -242,17 +239,35 @@ public final class Source implements Closeable {
         }
     }
 
+    private void unpack(String place, Path file) throws IOException {
+        try (InputStream stored = Files.newInputStream(file)) {
+            InputStream in = InputFile.plain(place, stored, keys);
+            if (InputFile.head(in).length == 0) {
+                throw new IOException(place + EMPTY);
+            }
+            unpack(place, in);
+        } catch (StorageException e) {
+            // The decryption and the decompression name the file themselves.
+            throw !keys.isEmpty() || e.getMessage().startsWith(place)
+                    ? e
+                    : new StorageException(e.kind(), place + ": " + e.getMessage(), e);
+        }
+    }
+
     private void unpack(String name, InputStream stream) throws IOException {
         InputStream in = new BufferedInputStream(stream);
-        in.mark(FileKind.HEAD_LENGTH);
-        byte[] head = in.readNBytes(FileKind.HEAD_LENGTH);
-        in.reset();
+        byte[] head = InputFile.head(in);
+        FileKind kind = FileKind.of(head);
         unpacked = Files.createTempDirectory(scratch, RestoreTool.UNPACKED);
-        if (FileKind.of(head) == FileKind.SNAPSHOT) {
+        if (kind == FileKind.SNAPSHOT) {
             Path file = unpacked.resolve("snapshot");
             Files.copy(in, file);
             histories.add(
                     new History(name, SingleFiles.snapshot(file, SnapshotReader.extension(head))));
+        } else if (kind == FileKind.LOG) {
+            Path file = unpacked.resolve("log.0");
+            Files.copy(in, file);
+            histories.add(new History(name, SingleFiles.logs(List.of(file))));
         } else {
             Disk disk = new FileSystemDisk(unpacked, false);
             cluster = Backup.restore(in, disk, disk).cluster();
