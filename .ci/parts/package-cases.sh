@@ -131,6 +131,43 @@ own_configuration_returns_after_both_packages_were_purged() { # deb
     kept "$CONF/zoo.cfg"
 }
 
+# serve_until_the_restart NEXT-ANSWER: stands in for systemd and a server. The restart changes the server's answer to srvr.
+serve_until_the_restart() {
+    local program
+    install_zabra
+    # With TLS, zkServer.sh asks through the command zabra.
+    echo secureClientPort=2281 >"$CONF/zoo.cfg"
+    echo 'Mode: follower' >/tmp/srvr
+    mkdir -p /run/systemd/system
+    for program in systemctl deb-systemd-invoke; do
+        install /dev/stdin "/usr/bin/$program" <<SCRIPT
+#!/bin/sh
+case "\$*" in *try-restart*) echo '$1' >/tmp/srvr ;; *is-failed*) ! grep -q Mode /tmp/srvr ;; esac
+SCRIPT
+    done
+}
+
+upgrade_zabra() { if [[ $kind == deb ]]; then install_zabra; else rpm --upgrade --nodeps /packages/next/noarch/*.rpm; fi; }
+
+upgrade_passes_when_its_server_is_back() { # deb rpm
+    serve_until_the_restart 'Mode: leader'
+    [[ $(upgrade_zabra 2>&1 || echo "does not serve") != *"does not serve"* ]]
+    grep -x 'Mode: leader' /tmp/srvr
+}
+
+upgrade_fails_if_its_server_stays_away() { # deb rpm
+    local said
+    serve_until_the_restart ''
+    said=$(upgrade_zabra 2>&1 || echo "code $?")
+    [[ $said == *"Upgrade no other server"* ]]
+    # rpm only warns of a failed script.
+    [[ $kind == deb ]] || return 0
+    [[ $said == *"code 1" ]]
+    dpkg --configure -a
+    # The upgrade of a server that did not serve before may be the cure, so it passes.
+    upgrade_zabra
+}
+
 # dpkg would read the list of all files of this machine in each call.
 : >/var/lib/dpkg/status
 "$1"

@@ -118,6 +118,7 @@
   become: true
   gather_facts: false
   serial: 1
+  any_errors_fatal: true
   vars: *vars
   tasks: *tasks
 
@@ -126,6 +127,7 @@
   become: true
   gather_facts: false
   serial: 1
+  any_errors_fatal: true
   vars: *vars
   tasks: *tasks
 
@@ -134,5 +136,6 @@
   become: true
   gather_facts: false
   serial: 1
+  any_errors_fatal: true
   vars: *vars
   tasks: *tasks

@@ -87,15 +87,18 @@ setting() {
     sed -n "s/^[[:space:]]*$1[[:space:]]*=[[:space:]]*//p" "$conf/zoo.cfg" | tail -n 1 | sed 's/[[:space:]]*$//'
 }
 
+# as_service COMMAND...: runs it with the user and the directory of the service, because it may run the environment files.
+as_service() {
+    timeout -k 10 120 chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper ZOOCFGDIR="$conf" "$@"
+}
+
 # tell_of_takeover: what people should know when a server has ZooKeeper's configuration now.
 tell_of_takeover() {
     echo "zabra: took over $conf/zoo.cfg with the data in $(setting dataDir)"
     case $(setting dataDir) in
         /tmp/*) echo "zabra: that is a directory for temporary files. Move it, and set dataDir, before it is emptied" ;;
     esac
-    # As the service would start: the check runs the environment files.
-    if ! said=$(timeout -k 10 120 chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper \
-        ZOOCFGDIR="$conf" ZOO_LOG_DIR=/var/log/zookeeper ZABRA_CHECK_AS_SERVER=yes \
+    if ! said=$(as_service ZOO_LOG_DIR=/var/log/zookeeper ZABRA_CHECK_AS_SERVER=yes \
         /usr/lib/zabra/bin/zabra server --check "$conf/zoo.cfg" 2>&1); then
         echo "zabra: the server may not start. The check of its configuration says:"
         echo "$said"
@@ -120,6 +123,29 @@ resume() {
     rm -f "/run/zabra.$1"
 }
 
+serves() { as_service /usr/lib/zabra/bin/zkServer.sh status >/dev/null 2>&1 </dev/null; }
+
+# note_serving: before an upgrade, notes for await_serving whether the service serves clients.
+note_serving() {
+    rm -f /run/zabra.served
+    if [ -d /run/systemd/system ] && systemctl --quiet is-active zabra.service && serves; then : >/run/zabra.served; fi
+}
+
+# await_serving: fails if the server has served before the upgrade, and does not serve again within five minutes. So a tool that
+# upgrades one machine after the other stops no second server.
+await_serving() {
+    [ -e /run/zabra.served ] || return 0
+    rm /run/zabra.served
+    end=$(($(date +%s) + 300))
+    until serves; do
+        if [ "$(date +%s)" -gt "$end" ] || systemctl --quiet is-failed zabra.service; then
+            echo "zabra: the server does not serve after its restart. Upgrade no other server, and read: journalctl -u zabra" >&2
+            return 1
+        fi
+        sleep 1
+    done
+}
+
 # stop_server: one that runs without systemd, however it was started.
 stop_server() {
     timeout 60 /usr/lib/zabra/bin/zabra stop --wait "$(setting dataDir)" >/dev/null 2>&1 || [ $? != 124 ] ||
@@ -132,8 +158,7 @@ forget_training() { rm -f /usr/lib/zabra/lib/zabra-*.aot* /usr/lib/zabra/lib/zab
 # no_aot: prints ZABRA_NO_AOT as the service would get it. Root does not run the environment files.
 no_aot() {
     # shellcheck disable=SC2016
-    timeout -k 10 60 chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper ZOOCFGDIR="$conf" \
-        bash -c '. /usr/lib/zabra/bin/zkEnv.sh >&2; printf %s "${ZABRA_NO_AOT:-}"' 2>/dev/null </dev/null || true
+    as_service bash -c '. /usr/lib/zabra/bin/zkEnv.sh >&2; printf %s "${ZABRA_NO_AOT:-}"' 2>/dev/null </dev/null || true
 }
 
 # train: makes the AOT cache for the installed jars, unless ZABRA_NO_AOT is set. A server also starts without one.
