@@ -133,8 +133,29 @@ start_foreground() {
     exec "$ZOOBINDIR/zabra" server "$config"
 }
 
+# await SECONDS COMMAND...: repeats the command until it succeeds. Fails when the time is over, or the process `pid` has ended.
+await() {
+    local end=$((SECONDS + $1))
+    until "${@:2}"; do
+        [ $SECONDS -le $end ] && ! has_ended "$pid" || return 1
+        sleep 0.2
+    done
+}
+
+# Whether the process `pid` has opened its client port. If the script cannot tell the port, the lock of the data counts.
+has_started() {
+    local holder
+    if [ -n "$port" ]; then
+        [ -n "$free" ] && is_open
+    else
+        read -r holder 2>/dev/null <"$(setting dataDir)/version-2/zabra.lock" && [ "$holder" = "$pid" ]
+    fi
+}
+
+serves() { [ -n "$port" ] && mode >/dev/null 2>&1; }
+
 start() {
-    local pid problem log port host ssl free= turns=10
+    local pid problem log old_bytes port host ssl free= started=
     printf 'Starting zookeeper ... '
     if pid=$(running); then
         echo "already running as process $pid."
@@ -153,27 +174,21 @@ start() {
         echo "FAILED TO START"
         return 1
     fi
-    # Whoever types the next command finds a server, unless that has much data to read first.
     address
-    if [ -n "$port" ]; then
-        turns=50
-        is_open || free=yes
-    fi
+    [ -z "$port" ] || is_open || free=yes
+    old_bytes=$(wc -c <"$log")
     # All of the log is in files that take turns; this one would grow for ever.
     ZOO_LOG_DIR=$ZOO_LOG_DIR ZABRA_CONSOLE_LEVEL=${ZABRA_CONSOLE_LEVEL:-WARN} \
         nohup "$ZOOBINDIR/zabra" server "$config" >>"$log" 2>&1 </dev/null &
     pid=$!
     echo "$pid" 2>/dev/null >"$(pid_file)"
-    # What is wrong with a configuration or a port shows at once.
-    for ((; turns > 0; turns--)); do
-        sleep 0.2
-        kill -0 "$pid" 2>/dev/null || break
-        [ -z "$free" ] || ! is_open || break
-    done
-    if ! kill -0 "$pid" 2>/dev/null; then
+    # Whoever types the next command finds a server, unless that has much data to read first.
+    ! await 30 has_started || started=yes
+    [[ -z $started ]] || ! await 2 serves || started=serving
+    if has_ended "$pid"; then
         echo "FAILED TO START"
-        echo "The end of $log:" >&2
-        tail -n 5 "$log" >&2
+        echo "This start has written into $log:" >&2
+        tail -c "+$((old_bytes + 1))" "$log" >&2
         rm -f "$(pid_file)"
         return 1
     fi
@@ -183,7 +198,9 @@ start() {
         echo "The server runs as process $pid. Make room, and write that number into $(pid_file)." >&2
         return 1
     fi
-    echo STARTED
+    if [ -n "$started" ]; then echo STARTED; else echo "STILL STARTING"; fi
+    [ "$started" = serving ] ||
+        echo "Process $pid does not say yet that it serves clients. To wait for that, run: zabra check --wait=60 $config" >&2
 }
 
 stop() {
@@ -260,15 +277,9 @@ secure_srvr() {
     CLIENT_JVMFLAGS="$1 ${CLIENT_JVMFLAGS:-} -Dzookeeper.client.secure=true" "$ZOOBINDIR/zabra" ask srvr --server "$host:$port"
 }
 
-status() {
-    local port host ssl answer stores certificate
-    has_config || return
-    address
-    if [ -z "$port" ]; then
-        echo "Client port not found in $config." >&2
-        return 1
-    fi
-    echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
+# Prints the line with the mode of the server at the `address`. Fails unless that server serves.
+mode() {
+    local answer stores certificate
     if [ $ssl = true ]; then
         # If the settings for clients are not enough, the server's stores may be, as with ZooKeeper.
         stores=$(echo "${SERVER_JVMFLAGS:-}" | grep -oE -- '-Dzookeeper\.ssl\.(keyStore|trustStore|hostnameVerification)[^[:space:]]*')
@@ -286,7 +297,19 @@ status() {
         [[ $answer != *"/dev/tcp/"*"No such file"* ]] ||
             answer=$(unset ZABRA_TLS && CLIENT_JVMFLAGS=-Dzookeeper.client.secure=false "$ZOOBINDIR/zabra" ask srvr --server "$host:$port")
     fi
-    if ! printf '%s\n' "$answer" | grep '^Mode: '; then
+    printf '%s\n' "$answer" | grep '^Mode: '
+}
+
+status() {
+    local port host ssl
+    has_config || return
+    address
+    if [ -z "$port" ]; then
+        echo "Client port not found in $config." >&2
+        return 1
+    fi
+    echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
+    if ! mode; then
         echo "Error contacting service. It is probably not running."
         return 1
     fi

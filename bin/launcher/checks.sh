@@ -3,7 +3,7 @@
 # does not get.
 : "${home:?}" "${checking:?}" "${text:?}"
 # bin/zabra sets these before it calls the functions that read them.
-: "${files:-}" "${java_home:-}" "${theirs:-}"
+: "${files:-}" "${flags:-}" "${java_home:-}" "${theirs:-}"
 
 # refuse TEXT: `server --check` ends with its code for a bad configuration. `check` puts the text into its report.
 refuse() {
@@ -46,6 +46,18 @@ try_log() {
         [[ $3 =~ $options ]] || untried "$1" "that it starts"
     fi
     try_option "$@"
+}
+
+# Tests the sizes of the heap, if the trial of a restart cannot get -Xms. The JVM compares the sizes, and then stops at the
+# impossible file, before it takes any memory.
+try_initial_heap() {
+    local flag said heap=()
+    chosen '-Xms*' && reserves_memory || return 0
+    for flag in "${flags[@]}" "${theirs[@]}"; do
+        case $flag in -Xm[sx]* | -XX:*HeapSize=* | -XX:+Use*GC) heap+=("$flag") ;; esac
+    done
+    said=$(unset "${JVM_VARIABLES[@]}" && "$java_home/bin/java" "${heap[@]}" -XX:AllocateHeapAt=/dev/null/none -version 2>&1) || true
+    [[ $said == */dev/null/none* ]] || refuse "this Java refuses ${heap[*]}: ${said//$'\n'/ }"
 }
 
 # is_protected DIRECTORY: whether it is certain that not everybody can write to it.

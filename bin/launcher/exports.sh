@@ -14,7 +14,10 @@ set --
 # files of zkServer.sh. Any other server is a service, which needs only its user.
 try_start() {
     # shellcheck source=bin/launcher/start.sh
-    . "$ZOOBINDIR/launcher/start.sh"
+    . "$ZOOBINDIR/launcher/start.sh" || {
+        zabra_failure="zkServer.sh cannot read $ZOOBINDIR/launcher/start.sh. Install Zabra again."
+        return
+    }
     complete_flags
     if [ "$zabra_checking" != installation ]; then
         return

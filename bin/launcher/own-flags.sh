@@ -120,8 +120,8 @@ command_flags() {
         *) collector_chosen || flags+=(-XX:+UseSerialGC) ;;
     esac
     case $1 in
-        # These run long enough for the full compiler.
-        server | bench | simulate | backup | restore | verify | export | import) ;;
+        # These run long enough for the full compiler. A check has the compilers of a server, because the JVM judges its flags together.
+        server | check | bench | simulate | backup | restore | verify | export | import) ;;
         # Somebody looks at large znodes, or does not.
         shell)
             flags+=(-XX:TieredStopAtLevel=1)

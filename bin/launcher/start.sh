@@ -105,13 +105,26 @@ lacks_data_directory() {
     [[ ${flags##*-Dzookeeper.datadir.autocreate=} == false* && -n $data && ! -d $data ]]
 }
 
+# Prints by how many KiB a log file grows, if the limit for the size of a file is below that. The first write would fail.
+forbidden_log_size() {
+    local flags=" ${JVMFLAGS:-} $SERVER_JVMFLAGS" limit size
+    limit=$(ulimit -f)
+    [ "$limit" != unlimited ] || return
+    size=${ZABRA_SET_PREALLOCSIZE:-$(setting preAllocSize)}
+    [[ -n $size || ! $flags =~ .*[[:space:]]-Dzookeeper\.preAllocSize=([^[:space:]]*) ]] || size=${BASH_REMATCH[1]}
+    size=${size:-65536}
+    [[ $size =~ ^[0-9]+$ ]] && [ "$limit" -lt "$size" ] && echo "$size"
+}
+
 # Prints why the script could not launch the server. Prints nothing if it could.
 start_problem() {
-    local log pid directory
+    local log pid directory size
     log=$(output_file) pid=$(pid_file)
     directory=$(dirname "$pid")
     if lacks_data_directory; then
         echo "$(setting dataDir) is missing. Mount it, or run zkServer-initialize.sh"
+    elif size=$(forbidden_log_size); then
+        echo "ulimit -f allows files of $(ulimit -f) KiB, but a transaction log needs $size KiB (preAllocSize). Remove the limit."
     elif [ -d "$log" ] || ! can_write "$log"; then
         echo "zkServer.sh cannot write $log. Give the file and its directory to the server's user, or set ZOO_LOG_DIR."
     # The script replaces another user's pid file, unless a directory such as /tmp forbids that.

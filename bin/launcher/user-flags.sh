@@ -103,7 +103,7 @@ harmless_flags() {
             -Xlog* | -XX:LogFile=* | -XX:+LogVMOutput | -XX:+LogCompilation | -XX:StartFlightRecording* | -XX:+AlwaysPreTouch) ;;
             # They would print into the output.
             -verbose* | -XX:+Print*) ;;
-            # The running server may hold the memory that a restart will set free.
+            # The running server may hold the memory that a restart will set free. try_initial_heap tests the flag then.
             -Xms*) [ -z "$checking" ] || { [ "$checking" = start ] && reserves_memory; } || kept+=("$flag") ;;
             -XX:+UseLargePages | -Dlogback.configurationFile=*) [ -z "$checking" ] || kept+=("$flag") ;;
             *) kept+=("$flag") ;;

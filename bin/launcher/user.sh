@@ -29,7 +29,7 @@ port_problems() {
             grep -v '^[[:space:]]*[#!]' "$config"
             echo "${JVMFLAGS:-} ${SERVER_JVMFLAGS:-}" | tr ' ' '\n'
             env | grep ^ZABRA_SET_
-        } | grep -iE "($kinds)port[[:space:]]*[=:]" | sed 's/.*[=:]//' | tr -d '\r'
+        } | LC_ALL=C grep -iE "($kinds)port[[:space:]]*[=:]" | sed 's/.*[=:]//' | tr -d '\r'
         own_line | sed 's/\[[^]]*\]//g' | tr ':;|' '   '
     ); do
         [[ ! $port =~ ^[1-9][0-9]*$ ]] || [ "$port" -ge "$first" ] || echo "cannot open port $port"
@@ -62,9 +62,9 @@ owner_problem() {
 # The setpriv of BusyBox cannot change the user.
 can_change_user() { [[ $(setpriv --help 2>&1) == *--reuid* ]]; }
 
-# Prints why the running server could not start again with its present user and groups. systemd would use the same user.
+# Prints why the running server could not start again with its present user, groups and mounts. systemd would use the same.
 service_problem() (
-    local pid ids problem
+    local pid ids mounts problem
     read -r pid 2>/dev/null <"$(setting dataDir)/version-2/zabra.lock" || return 0
     # Root may check a draft of zoo.cfg, which the service does not read.
     [ "$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | tail -n 1)" -ef "$config" ] || return 0
@@ -72,9 +72,16 @@ service_problem() (
     # shellcheck disable=SC2207
     ids=($(sed -nE 's/^[UG]id:.([0-9]+).*/\1/p; s/^Groups:.//p' "/proc/$pid/status" 2>/dev/null))
     [ "${ids[0]:-0}" != 0 ] && can_change_user || return 0
+    # The unit gives the server capabilities, so a test without them says nothing.
+    ! grep -qs '^CapAmb:.*[1-9a-f]' "/proc/$pid/status" || return 0
     as_owner=(setpriv --reuid "${ids[0]}" --regid "${ids[1]}" --groups "$(IFS=, && echo "${ids[*]:1}")")
-    # Root may check with a release that is not installed yet.
-    "${as_owner[@]}" test -e "$ZOOBINDIR/zabra" || return 0
+    # The user may reach the data only through the mounts of the service, as with systemd's DynamicUser.
+    if mounts=$(readlink "/proc/$pid/ns/mnt") && [ "$mounts" != "$(readlink /proc/self/ns/mnt)" ]; then
+        as_owner=(nsenter --target "$pid" --mount --wd "${as_owner[@]}")
+        [[ $config == /* ]] || config=$PWD/$config
+    fi
+    # Root may check with a release that is not installed yet, or that the service cannot see.
+    "${as_owner[@]}" test -e "$ZOOBINDIR/zabra" 2>/dev/null || return 0
     # A server in the foreground can do without a log file.
     unset ZOO_LOG_DIR
     problem=$(owner_problem)

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 import zabra.cli.history.MomentConverter;
@@ -29,6 +30,8 @@ public final class Main {
                 && StaleCache.ranWithout(Main.class, args)) {
             return;
         }
+        // Some languages have other digits, and programs read the numbers that Zabra formats.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         TextEncoding encoding = TextEncoding.ofProcess();
         PrintWriter err = new PrintWriter(System.err, true, encoding.charset());
         Consumer<String> warning = problem -> err.println("zabra: " + problem);

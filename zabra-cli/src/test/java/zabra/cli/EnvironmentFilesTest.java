@@ -691,4 +691,30 @@ final class EnvironmentFilesTest {
                                                     && line.endsWith(valueOf(name))));
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:CICompilerCount=1, must be at least 2",
+        "-XX:+UseZGC -Xms2g -Xmx1g, Initial heap size",
+        "-XX:+UseZGC -Xms1g -Xmx1g, ''"
+    })
+    void theTrialOfARestartJudgesTheFlagsTogether(String flags, String reason) throws Exception {
+        Outcome outcome =
+                runWithRealJava(
+                        "ZABRA_CHECK_START=yes JVMFLAGS='"
+                                + flags
+                                + "' bin/zabra server conf/zoo.cfg");
+        assertThat(outcome.said()).contains(reason);
+        assertThat(outcome.code() == 0).as(outcome.said()).isEqualTo(reason.isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cache.sh", "start.sh"})
+    void aCheckFailsWithoutAScriptOfTheStart(String name) throws Exception {
+        Files.delete(home.resolve("bin/launcher").resolve(name));
+        assertThat(run(START).code()).isNotZero();
+        for (Outcome outcome : List.of(run(CHECK), checkAsJson())) {
+            assertThat(outcome.code()).as(outcome.said()).isNotZero();
+        }
+    }
 }

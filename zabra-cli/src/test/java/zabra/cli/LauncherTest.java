@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -404,6 +405,36 @@ final class LauncherTest {
             assertThat(arguments).contains(Training.class.getName(), "-XX:+PerfDisableSharedMem");
             assertThat(String.join(" ", arguments))
                     .doesNotContain("QuorumPeerMain", "zabra.cli.Main");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LANG, LANG=de_DE.UTF-8 LC_CTYPE=C LC_MESSAGES=C",
+        "LC_ALL, LANG=de_DE.UTF-8 LC_MESSAGES=C",
+        "LC_MESSAGES, LC_CTYPE=C LC_MESSAGES=C"
+    })
+    void javaGetsEnglishErrorsAndTheRestOfTheLocale(String variable, String expected)
+            throws Exception {
+        script(home.resolve("jre/bin/java"), "env");
+        environment.putAll(Map.of(variable, "de_DE.UTF-8", "LANGUAGE", "de", "LC_CTYPE", "C"));
+        assertThat(server())
+                .filteredOn(line -> line.matches("(LANG|LC_).*"))
+                .containsExactlyInAnyOrder(expected.split(" ", -1));
+    }
+
+    /** The JVM judges its flags together. The excepted flags choose only where output goes. */
+    @Test
+    void theTrialAndTheCheckAddNoFlagOfTheJvmToThoseOfTheServer() throws Exception {
+        List<String> allowed = new ArrayList<>(server());
+        allowed.addAll(List.of("-XX:+DisplayVMOutputToStderr", "-XX:+PerfDisableSharedMem"));
+        List<String> check = run("check", "zoo.cfg").lines();
+        environment.put("ZABRA_CHECK_START", "yes");
+        for (List<String> lines : List.of(check, server())) {
+            assertThat(lines)
+                    .filteredOn(line -> line.startsWith("-XX:"))
+                    .isNotEmpty()
+                    .isSubsetOf(allowed);
         }
     }
 }

@@ -25,6 +25,18 @@ import zabra.fixtures.OwnPorts;
 /** {@code bin/zkServer.sh}, with a {@code zabra} that only waits where it is told to serve. */
 @Tag("slow")
 final class ServerScriptTest {
+    /** Writes its number into the lock file, as a server does, and waits. */
+    private static final String SERVER =
+            """
+            lock=$(sed -n 's/^dataDir=//p' "$2")/version-2/zabra.lock
+            mkdir -p "${lock%/*}" && echo $$ >"$lock"
+            exec bash -c 'exec -a "zabra.cli.Main server" /bin/sleep 300'
+            """;
+
+    /** With this environment file, each pause of the script counts as two seconds. */
+    private static final String FAST_CLOCK =
+            "sleep() { /bin/sleep 0.01; SECONDS=$((SECONDS + 2)); }\n";
+
     @TempDir private Path directory;
     private Path home;
     private Path data;
@@ -37,7 +49,7 @@ final class ServerScriptTest {
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("conf"));
         Scripts.install(home, "zkServer.sh", "zkEnv.sh");
-        install("exec bash -c 'exec -a \"zabra.cli.Main server\" /bin/sleep 300'");
+        install(SERVER);
         configure();
     }
 
@@ -66,13 +78,18 @@ final class ServerScriptTest {
     private Outcome run(String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder =
                 new ProcessBuilder(home.resolve("bin/zkServer.sh").toString())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD);
+                        .redirectError(directory.resolve("errors").toFile());
         builder.command().addAll(List.of(arguments));
         builder.environment().clear();
         builder.environment().put("PATH", home + "/bin:" + Scripts.PATH);
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), said);
+    }
+
+    /** The standard error of the last run. */
+    private String errors() throws IOException {
+        return Files.readString(directory.resolve("errors"));
     }
 
     @Test
@@ -225,9 +242,7 @@ final class ServerScriptTest {
     void restartStopsTheServerOnlyIfItCanWriteThePidFile(String owner, int mode, int code)
             throws Exception {
         assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
-        install(
-                "[ -n \"$ZABRA_CHECK_START\" ] ||"
-                        + " exec bash -c 'exec -a \"zabra.cli.Main server\" /bin/sleep 300'");
+        install("[ -z \"$ZABRA_CHECK_START\" ] || exit 0\n" + SERVER);
         Files.writeString(home.resolve("conf/java.env"), "ZOOPIDFILE=" + directory + "/run/pid\n");
         String script = " setpriv --reuid nobody --clear-groups my*/bin/zkServer.sh ";
         assertThat(
@@ -277,7 +292,8 @@ final class ServerScriptTest {
                                 System.getProperty("java.class.path"),
                                 Listener.class.getName(),
                                 port));
-        assertThat(run("start").code()).isZero();
+        assertThat(run("start")).isEqualTo(new Outcome(0, "Starting zookeeper ... STARTED\n"));
+        assertThat(errors()).contains("does not say yet that it serves");
         new Socket(InetAddress.getLoopbackAddress(), port).close();
     }
 
@@ -328,6 +344,44 @@ final class ServerScriptTest {
         assertThat(run("start"))
                 .isEqualTo(new Outcome(1, "Starting zookeeper ... FAILED TO START\n"));
         assertThat(data.resolve("zookeeper_server.pid")).doesNotExist();
+    }
+
+    @Test
+    void aFailedStartShowsAllItsLinesAndNoOlderOnes() throws Exception {
+        install("echo an old warning; exit 2");
+        run("start");
+        install("echo the cause; seq 9; exit 2");
+        run("start");
+        assertThat(errors()).contains(":\nthe cause\n1\n").doesNotContain("old warning");
+    }
+
+    @Test
+    void aServerThatHasNotOpenedItsPortIsStillStarting() throws Exception {
+        configure("clientPort=" + OwnPorts.next(), "clientPortAddress=127.0.0.1");
+        Files.writeString(home.resolve("conf/java.env"), FAST_CLOCK);
+        assertThat(run("start"))
+                .isEqualTo(new Outcome(0, "Starting zookeeper ... STILL STARTING\n"));
+        assertThat(errors()).contains("zabra check --wait");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', false",
+        "preAllocSize=10240, '', true",
+        "preAllocSize=10241, '', false",
+        "preAllocSize=0, '', true",
+        "'', JVMFLAGS=-Dzookeeper.preAllocSize=64, true",
+        "preAllocSize=99999, ZABRA_SET_PREALLOCSIZE=64, true"
+    })
+    void aRestartStopsNoServerWhoseLogWouldBeTooLarge(
+            String line, String variable, boolean restarts) throws Exception {
+        configure(line);
+        install("[ -z \"$ZABRA_CHECK_START\" ] || exit 0\n" + SERVER);
+        run("start");
+        Files.writeString(home.resolve("conf/java.env"), "ulimit -f 10240; " + variable);
+        assertThat(run("restart").said())
+                .contains(restarts ? "STARTED" : "the server keeps running");
+        assertThat(errors().contains("ulimit -f allows")).isNotEqualTo(restarts);
     }
 
     @Test

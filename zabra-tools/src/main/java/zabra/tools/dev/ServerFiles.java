@@ -16,7 +16,11 @@ public final class ServerFiles {
     /** The last lines of a log; none if it cannot be read. */
     public static List<String> tail(Path log, int count) {
         try {
-            List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+            // The frames of a stack trace would push the cause out.
+            List<String> lines =
+                    Files.readAllLines(log, StandardCharsets.ISO_8859_1).stream()
+                            .filter(line -> !line.startsWith("\t"))
+                            .toList();
             return lines.subList(Math.max(0, lines.size() - count), lines.size());
         } catch (IOException e) {
             return List.of();

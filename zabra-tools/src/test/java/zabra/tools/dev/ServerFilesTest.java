@@ -2,6 +2,7 @@ package zabra.tools.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -29,5 +30,13 @@ class ServerFilesTest {
 
         assertThat(servers).doesNotExist();
         assertThat(socket).doesNotExist();
+    }
+
+    @Test
+    void theTailOfALogHasTheCauseOfALongStackTrace(@TempDir Path logs) throws IOException {
+        Path log =
+                Files.writeString(
+                        logs.resolve("log"), "old\nthe cause\n" + "\tat a.B.c\n".repeat(9));
+        assertThat(ServerFiles.tail(log, 1)).containsExactly("the cause");
     }
 }
