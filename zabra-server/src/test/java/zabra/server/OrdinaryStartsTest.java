@@ -52,7 +52,8 @@ final class OrdinaryStartsTest extends RealMembers {
         start(2);
         start(3);
         awaitFirstStartOfOthers();
-        assertThat(word(2, "safe")).contains("It waits for server 1");
+        assertThat(word(2, "safe"))
+                .contains("It is server 2 by its file myid", "It waits for server 1");
 
         servers.get(1).close();
         start(1);

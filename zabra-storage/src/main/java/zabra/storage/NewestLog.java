@@ -121,9 +121,11 @@ public final class NewestLog {
                 StorageException.Kind.WITHOUT_LOG,
                 problem,
                 ". If dataLogDir is wrong or not mounted, correct that. If the log is lost for"
-                        + " good, and no quorum has a log, stop all servers, delete "
+                    + " good, start all servers, and they go on from the best data that is left."
+                    + " Only to choose that data yourself, or with db.autocreate=agreed, stop all"
+                    + " servers and delete "
                         + snapshots.describe(NAME)
-                        + ", and go on from the server with the newest data. See"
+                        + ". See"
                         + PAGE,
                 null);
     }
@@ -161,6 +163,19 @@ public final class NewestLog {
     /** Whether a later start would notice an empty directory of the log. */
     public static boolean isRecorded(Disk snapshots) throws IOException {
         return recorded(snapshots).isPresent();
+    }
+
+    /**
+     * Whether Zabra has written the newest snapshot. ZooKeeper records none, so this is false after
+     * the way back, from ZooKeeper's first snapshot on.
+     */
+    public static boolean hasNewestSnapshot(Disk snapshots) throws IOException {
+        List<StorageNames.Named> states = StorageNames.snapshots(snapshots);
+        return text(snapshots)
+                .flatMap(Recorded::parse)
+                .filter(recorded ->
+                        states.stream().allMatch(each -> each.zxid() <= recorded.snapshot()))
+                .isPresent();
     }
 
     /** The name of the recorded log file. */

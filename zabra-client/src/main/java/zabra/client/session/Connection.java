@@ -159,7 +159,8 @@ final class Connection implements Driver.Receiver {
                             ? address.name() + ": " + reason
                             : "the server closed the connection: it has no quorum, accepts no more"
                                     + " clients, has older data than this client has seen, or"
-                                    + " requires TLS or a client certificate");
+                                    + " requires TLS or a client certificate from an authority that"
+                                    + " it trusts");
         }
     }
 

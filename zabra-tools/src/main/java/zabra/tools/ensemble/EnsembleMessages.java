@@ -140,7 +140,9 @@ final class EnsembleMessages {
         lines.add(
                 "Before the start, write "
                         + newcomer.sid()
-                        + " into the file myid of its empty dataDir.");
+                        + " into the file myid of its empty dataDir. If the other servers have a"
+                        + " java.env or a JAAS file, copy these, too. If they have a certificate or"
+                        + " a member.zone, give the new server its own.");
         return lines;
     }
 

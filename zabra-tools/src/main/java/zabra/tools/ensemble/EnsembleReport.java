@@ -49,9 +49,11 @@ public final class EnsembleReport {
         rows.lines().forEach(out::println);
         if (status.unseen() > 0) {
             out.println(
-                    "Servers that follow and are not shown, because nobody said where they are: "
-                            + status.unseen()
-                            + ". Name them in --server, too.");
+                    (status.unseen() == 1
+                                    ? "One more server follows"
+                                    : status.unseen() + " more servers follow")
+                            + " the leader without being listed. Stop a server that you have"
+                            + " removed. To see any other, name it in --server, too.");
         }
         out.println(EnsembleMessages.outlook(status, verdict));
     }

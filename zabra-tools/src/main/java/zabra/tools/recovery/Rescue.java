@@ -173,6 +173,11 @@ public final class Rescue {
                             + acceptedEpoch
                             + "), but no write after it. Another server may have later writes.");
         }
+        if (!others.all().isEmpty()) {
+            lines.add(
+                    "First compare the dry runs of all servers that still have data, and rescue the"
+                            + " one with the highest zxid.");
+        }
         lines.add(
                 "The server's last transactions count as committed, even if no client got their"
                         + " replies.");

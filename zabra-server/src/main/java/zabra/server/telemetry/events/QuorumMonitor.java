@@ -241,7 +241,10 @@ public final class QuorumMonitor {
         String advice =
                 voters.isEmpty()
                         ? " If no leader comes, see"
-                        : " It waits for %s, which may have writes that the other voters lack."
+                        : " It is server "
+                                + sid
+                                + " by its file myid: correct that file if the number is wrong."
+                                + " It waits for %s, which may have writes that the other voters lack."
                                         .formatted(servers)
                                 + " Start or restart %s with the server.N lines of this server. If that data is lost, too, see"
                                         .formatted(servers);
