@@ -248,7 +248,10 @@ final class LocalAccessTest {
         assertThat(run(0, "server --check zoo.cfg --set load.administrators=sasl:ops").out())
                 .doesNotContain(warning);
         assertThat(Run.of("check", file.toString(), "--offline").out())
-                .contains(warning, "It applies: slow path=/payroll requests=1");
+                .contains(warning)
+                .doesNotContain("It applies");
+        assertThat(Run.of("check", file.toString(), "--offline", "--json").out())
+                .contains("It applies: slow path=/payroll requests=1");
     }
 
     @Test

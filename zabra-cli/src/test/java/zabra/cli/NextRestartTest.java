@@ -124,6 +124,12 @@ final class NextRestartTest {
             assertThat(Run.of("check", file.toString()).code()).isZero();
             assertThat(awaitStatus("java.env.")).doesNotContain("restart-unknown");
 
+            // The failed check of a draft withdraws nothing.
+            Path draft = Files.copy(file, home.resolve("draft.cfg"));
+            LocalTarget.of(new DataLocation(file, null)).noteFlags(failed(draft));
+            assertThat(Run.of("check", "--set=tickTime=soon", file.toString()).code()).isOne();
+            assertThat(awaitStatus("java.env.")).doesNotContain("restart-unknown");
+
             tell(List.of("zookeeper.DigestAuthenticationProvider.enabled=false"), List.of());
             awaitStatus("nothing proves the change of DigestAuthenticationProvider.enabled.");
             tell(List.of(), List.of("-javaagent:new.jar=hunter2"));

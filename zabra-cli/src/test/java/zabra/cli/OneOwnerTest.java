@@ -2,6 +2,7 @@ package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -123,6 +124,30 @@ final class OneOwnerTest {
         Path elsewhere = Files.createDirectory(home.resolve("elsewhere")).resolve("log.1");
         open(">>", Files.createLink(elsewhere, log));
         assertThatNothingWrites("The program sh (process", "uses this directory");
+    }
+
+    /** The process has the same paths as this server, and perhaps another volume there. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "'mount -t tmpfs none \"$0\"', false"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_LINUX)
+    void aZooKeeperInAContainerOwnsOnlyItsOwnVolume(String mount, boolean owns) throws Exception {
+        assumeTrue(
+                new ProcessBuilder("sh", "-c", "unshare --mount true").start().waitFor() == 0,
+                "needs root on Linux");
+        Process other =
+                new ProcessBuilder(
+                                "unshare",
+                                "--mount",
+                                "sh",
+                                "-c",
+                                mount + " && echo && read line",
+                                data.toString(),
+                                "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+                                config.toString())
+                        .start();
+        others.add(other);
+        assertThat(other.getInputStream().read()).isEqualTo('\n');
+        assertThat(OwnerProcess.of(new DataDirs(data, data, false)).isPresent()).isEqualTo(owns);
     }
 
     @Test

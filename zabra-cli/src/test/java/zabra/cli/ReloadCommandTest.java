@@ -190,6 +190,9 @@ final class ReloadCommandTest {
             alice.get("/").await();
             awaitText("(?s).*capacity-client-refused.*", this::status);
             assertThat(status()).doesNotContain("alice");
+            assertThat(site.servers.runLocally("check").out())
+                    .contains("A connected client may be unable to connect again")
+                    .doesNotContain("without TLS");
             assertExit(
                     0,
                     site.servers.runLocally("top --view capacity --once"),

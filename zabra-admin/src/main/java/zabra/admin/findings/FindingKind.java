@@ -928,7 +928,7 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.UNKNOWN,
             StopRule.UNKNOWN,
-            "another process has a port",
+            "another process has a port, or the user may not open a port",
             "Stop the process that has the port before Zabra starts. That process may be a server"
                     + " with the same dataDir, so another port is not enough: a second server also"
                     + " needs its own dataDir and dataLogDir."),
@@ -1238,10 +1238,13 @@ public enum FindingKind {
 
     /** Who reports a finding. */
     public enum Scope {
-        /** The status and the console. The check repeats the findings that concern a stop. */
+        /**
+         * The status and the console. The check repeats the problems, except for advice on the
+         * setup.
+         */
         STATUS,
         CHECK,
-        /** The check. Its text leaves the finding out when all servers run Zabra. */
+        /** The check. Its text leaves the finding out when the migration is over. */
         MIGRATION
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param variables the environment variables that set keys or name the JVM's files, in the same
  *     form
  * @param untried the JVM flags whose effect no trial shows
- * @param result empty if the check has run with {@code --set}. Release 0.8.0 sends no result
+ * @param result empty in the report of an older check
  */
 public record NextFlags(
         List<String> files,

@@ -35,11 +35,11 @@ import zabra.tools.data.BackupTool;
 @Command(
         name = "check",
         description = {
-            "Says whether a server may stop, and whether it would start again.",
+            "Says whether a server may stop, and tests its start.",
             "",
             "Run it with the server's zoo.cfg before you stop that server, and with --wait after"
                 + " the start. It also finds what blocks a move from ZooKeeper to Zabra, or back."
-                + " When all servers run Zabra, it prints only problems; --json has everything.",
+                + " After a migration, it prints only problems; --json has everything.",
             "",
             "It changes nothing. It checks a zoo.cfg with the files and servers that it names, or a"
                     + " data directory, a backup, or running servers. The servers may be running."

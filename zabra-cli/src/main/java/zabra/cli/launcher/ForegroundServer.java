@@ -22,6 +22,7 @@ import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
+import zabra.server.serving.start.NeededPort;
 import zabra.server.telemetry.status.ServerVersion;
 import zabra.storage.StorageException;
 
@@ -179,11 +180,16 @@ public final class ForegroundServer {
         InetAddress host = port.address().getAddress();
         boolean mayBeForeign =
                 host != null && !host.isAnyLocalAddress() && !host.isLoopbackAddress();
-        return "client port "
-                + (port.host().isEmpty() ? "" : port.host() + ":")
-                + port.port()
-                + ": "
-                + reason
+        String failure =
+                "client port "
+                        + (port.host().isEmpty() ? "" : port.host() + ":")
+                        + port.port()
+                        + ": "
+                        + reason;
+        if (NeededPort.isForbidden(failure)) {
+            return failure + ". " + NeededPort.IF_FORBIDDEN;
+        }
+        return failure
                 + " (ss -ltnp \"sport = :"
                 + port.port()
                 + "\" names the process). "

@@ -7,6 +7,8 @@ import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
@@ -83,36 +85,65 @@ public final class ServerJars {
 
     static Optional<String> findMissing(ClassLoader loader) {
         for (Jar jar : NEEDED) {
-            if (locate(jar, loader) == null) {
+            if (loader.getResource(classFile(jar)) == null) {
                 return Optional.of("The jar " + jar.name + " is missing or damaged" + ADVICE);
             }
         }
         return Optional.empty();
     }
 
-    /** Also reads each jar, and compares its files with their checksums. */
+    /**
+     * Also reads each jar, compares its files with their checksums, and looks for a second version
+     * beside it.
+     */
     public static Optional<String> findDamaged() {
-        ClassLoader loader = ServerJars.class.getClassLoader();
+        return findDamaged(ServerJars.class.getClassLoader());
+    }
+
+    static Optional<String> findDamaged(ClassLoader loader) {
         return findMissing(loader)
                 .or(() ->
                         NEEDED.parallelStream()
-                                .flatMap(jar -> damage(jar, locate(jar, loader)).stream())
+                                .flatMap(jar -> damage(jar, loader).stream())
                                 .findFirst());
     }
 
-    private static URL locate(Jar jar, ClassLoader loader) {
-        return loader.getResource(jar.className.replace('.', '/').concat(".class"));
+    private static String classFile(Jar jar) {
+        return jar.className.replace('.', '/').concat(".class");
     }
 
-    private static Optional<String> damage(Jar jar, URL oneClass) {
+    private static Optional<String> damage(Jar jar, ClassLoader loader) {
         try {
-            if (oneClass.openConnection() instanceof JarURLConnection inJar) {
-                read(Path.of(inJar.getJarFileURL().toURI()));
+            List<Path> files = new ArrayList<>();
+            for (URL each : Collections.list(loader.getResources(classFile(jar)))) {
+                if (each.openConnection() instanceof JarURLConnection inJar) {
+                    files.add(Path.of(inJar.getJarFileURL().toURI()));
+                }
             }
-            return Optional.empty();
+            if (!files.isEmpty()) {
+                read(files.getFirst());
+            }
+            return secondVersion(jar, files);
         } catch (IOException | URISyntaxException e) {
             return Optional.of("The jar " + jar.name + " is damaged: " + e.getMessage() + ADVICE);
         }
+    }
+
+    /**
+     * In one directory, the names decide which jar wins, so the server may get a mix of two
+     * versions. The jars of CLASSPATH do no harm, because they come after Zabra's own.
+     *
+     * @param files the jars that have the class, in the order of the class path
+     */
+    private static Optional<String> secondVersion(Jar jar, List<Path> files) {
+        return files.stream()
+                .skip(1)
+                .filter(other ->
+                        other.resolveSibling("").equals(files.getFirst().resolveSibling("")))
+                .findFirst()
+                .map(other ->
+                        "Both %s and %s have the class %s, so the server may mix two versions. Remove the jar that has not come with Zabra."
+                                .formatted(files.getFirst(), other.getFileName(), jar.className));
     }
 
     private static void read(Path file) throws IOException {

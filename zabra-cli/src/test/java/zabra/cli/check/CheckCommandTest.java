@@ -75,6 +75,13 @@ class CheckCommandTest {
         return data;
     }
 
+    /** ZooKeeper keeps no record of its newest log. */
+    private Path zooKeepersData() throws Exception {
+        Path data = data();
+        Files.delete(data.resolve("version-2/newestLog"));
+        return data;
+    }
+
     private static Map<String, List<Byte>> files(Path data) throws IOException {
         Map<String, List<Byte>> all = new TreeMap<>();
         try (Stream<Path> files = Files.list(data.resolve("version-2"))) {
@@ -90,7 +97,7 @@ class CheckCommandTest {
 
     @Test
     void aGoodFileAndGoodDataAreFree() throws Exception {
-        Path data = data();
+        Path data = zooKeepersData();
         Map<String, List<Byte>> before = files(data);
         assertThat(
                         check(
@@ -106,8 +113,21 @@ class CheckCommandTest {
     }
 
     @Test
+    void aStoppedZabraGetsNoAdviceForAMigrationUntilZooKeeperHasRunAgain() throws Exception {
+        Path files = data().resolve("version-2");
+        Path file = config("dataDir=" + files.getParent(), "clientPort=" + TestClients.freePort());
+        assertThat(check(file)).isZero();
+        assertThat(out.toString()).doesNotContain("ZooKeeper", "migration", "ok  ");
+
+        // ZooKeeper writes a snapshot at its start.
+        Files.copy(files.resolve("snapshot.0"), files.resolve("snapshot.ff"));
+        check(file);
+        assertThat(out.toString()).contains("no change for the migration");
+    }
+
+    @Test
     void theSettingsOfZooKeepersLogThatWouldHaveNoEffectAreNamed() throws Exception {
-        Path file = config("dataDir=" + data(), "clientPort=" + TestClients.freePort());
+        Path file = config("dataDir=" + zooKeepersData(), "clientPort=" + TestClients.freePort());
         Path log4j = Files.createFile(file.resolveSibling("log4j.properties"));
         assertThat(check("--offline", file)).isZero();
         assertThat(out.toString())

@@ -156,12 +156,34 @@ public record OwnerProcess(long pid, List<String> arguments, boolean isZooKeeper
                 .toList();
     }
 
+    /**
+     * Whether it has the user and the network of this process, and no unit has given it other
+     * capabilities. False if Linux does not show that.
+     */
+    public boolean opensPortsLikeThisProcess() {
+        long own = ProcessHandle.current().pid();
+        try {
+            return Stream.of("Uid", "CapAmb")
+                            .allMatch(key ->
+                                    Processes.status(pid, key).equals(Processes.status(own, key)))
+                    && isSame(
+                            Processes.ROOT.resolve(pid + "/ns/net"),
+                            Processes.ROOT.resolve(own + "/ns/net"));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Leads to the file that the process finds at this path. A container has mounts of its own. */
+    private Path asItSees(Path path) {
+        return Processes.ROOT.resolve(pid + (path.isAbsolute() ? "/root" : "/cwd/") + path);
+    }
+
     /** Whether its configuration names one of the directories. */
     private boolean isConfiguredWith(DataDirs dirs) {
         try {
-            Path place = Files.readSymbolicLink(Processes.ROOT.resolve(pid + "/cwd"));
-            Path config = place.resolve(arguments.getLast());
-            return hasOneOf(namedIn(config).stream().map(place::resolve).toList(), dirs);
+            Path config = asItSees(Path.of(arguments.getLast()));
+            return hasOneOf(namedIn(config).stream().map(this::asItSees).toList(), dirs);
         } catch (IOException | IllegalArgumentException e) {
             // Another user's, or no configuration.
             return false;

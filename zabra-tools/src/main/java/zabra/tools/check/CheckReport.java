@@ -122,7 +122,10 @@ public final class CheckReport {
         subjects.forEach((same, some) -> lines.add(same.about(String.join(", ", some))));
         List<String> headings =
                 Stream.concat(all.stream(), lines.stream()).map(Finding::about).distinct().toList();
-        lines.sort(Comparator.comparingInt(one -> headings.indexOf(one.about())));
+        // The next step of a migration comes last, where the reader looks.
+        lines.sort(
+                Comparator.comparing((Finding one) -> one.is(FindingKind.MIGRATION_NEXT))
+                        .thenComparingInt(one -> headings.indexOf(one.about())));
         return lines;
     }
 

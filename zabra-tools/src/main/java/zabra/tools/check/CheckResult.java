@@ -16,7 +16,10 @@ import zabra.tools.data.DataLocation;
  */
 final class CheckResult {
     private final Path file;
-    private final boolean isOverridden;
+
+    /** Whether the check has read other settings than the server would read. */
+    private final boolean isDraft;
+
     private final NextFlags flags;
     private final ProgramFiles program;
 
@@ -29,8 +32,11 @@ final class CheckResult {
     CheckResult(Path file, List<String> overrides, ProgramFiles program) {
         this.program = program;
         this.file = file;
-        isOverridden = !overrides.isEmpty();
         flags = ProcessFlags.ofThisProcess(Optional.of(besideEnvironment(file)));
+        isDraft =
+                !overrides.isEmpty()
+                        || !flags.files()
+                                .equals(ProcessFlags.ofThisProcess(Optional.of(file)).files());
     }
 
     /** A path in the directory whose environment files the script has read. */
@@ -47,12 +53,15 @@ final class CheckResult {
     Optional<String> tell(DataLocation server, List<String> blockers) {
         NextFlags told =
                 blockers.isEmpty() && program.equals(ProgramFiles.read()) ? flags : NextFlags.NONE;
-        if (!isOverridden) {
-            told = told.with(new NextFlags.Result(file.toAbsolutePath().toString(), blockers));
-        }
         String advice;
         try {
-            LocalTarget.forLook(server).noteFlags(told);
+            if (!isDraft) {
+                LocalTarget.forLook(server)
+                        .noteFlags(
+                                told.with(
+                                        new NextFlags.Result(
+                                                file.toAbsolutePath().toString(), blockers)));
+            }
             advice =
                     "The server has not taken the result of this check. Its files have changed"
                             + " during the check, or the check has read other files. Give the"

@@ -25,8 +25,6 @@ import zabra.server.config.ServerConfig;
 final class ConfigCheck {
     private static final String TOLERANT = "config.strict=false";
 
-    private static final String HARMLESS = "This key needs no change for the migration. ";
-
     /** Leaves time to renew a certificate by hand. */
     private static final Duration SOON = Duration.ofDays(21);
 
@@ -83,7 +81,6 @@ final class ConfigCheck {
             }
         }
         certificates(loaded.config());
-        changedDefaults(loaded);
         environmentFiles();
         RunningZooKeeper.of(loaded.config())
                 .ifPresent(new FlagCheck(file, with(TOLERANT), loaded, report)::check);
@@ -154,36 +151,6 @@ final class ConfigCheck {
             case MISSPELT_PROTECTION ->
                     report.add(FindingKind.CONFIG_MISSPELT_PROTECTION.found(text));
             case NO_MEMBERS -> report.add(FindingKind.CONFIG_NO_MEMBERS.found(text));
-        }
-    }
-
-    private void changedDefaults(LoadedConfig loaded) {
-        changedDefault(
-                loaded,
-                "admin.enableServer",
-                "Zabra runs the admin server, on 127.0.0.1 by default. ZooKeeper 3.10 does not.",
-                // Another finding says what a monitor on another machine needs.
-                (MonitorCheck.hidesAdminServer(loaded) ? "" : HARMLESS)
-                        + "To run no admin server, set the key to false.");
-        changedDefault(
-                loaded,
-                "znode.container.maxNeverUsedIntervalMs",
-                "Zabra keeps a container that never had a child. ZooKeeper 3.10 deletes it after"
-                        + " 300000 ms.",
-                HARMLESS + "To have such containers deleted, set the key to 300000.");
-        if (loaded.config().http().metrics().isListening()) {
-            changedDefault(
-                    loaded,
-                    "metricsProvider.httpPort",
-                    "Zabra uses port 7000. ZooKeeper 3.10 has no default.",
-                    HARMLESS + "To use another port, set the key.");
-        }
-    }
-
-    private void changedDefault(LoadedConfig loaded, String key, String difference, String change) {
-        if (loaded.applied().stream().noneMatch(setting -> setting.key().equals(key))) {
-            report.add(
-                    FindingKind.CONFIG_DEFAULT.found(key + " is not set. " + difference, change));
         }
     }
 

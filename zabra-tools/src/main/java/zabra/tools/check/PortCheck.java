@@ -11,8 +11,8 @@ import zabra.server.serving.start.NeededPort;
 import zabra.server.serving.start.ProcessFlags;
 
 /**
- * Checks that no other process has a port of the server. It binds them without listening, so it
- * disturbs no server.
+ * Checks that the server may open its ports, and that no other process has one. It binds them
+ * without listening, so it disturbs no server.
  */
 final class PortCheck {
 
@@ -26,20 +26,21 @@ final class PortCheck {
             Optional<OwnerProcess> occupant,
             boolean starting,
             CheckReport report) {
-
+        boolean hasServersRights =
+                occupant.filter(OwnerProcess::opensPortsLikeThisProcess).isPresent();
         for (NeededPort port : NeededPort.of(config)) {
-
             boolean inUseByServer =
-                    starting
-                            || occupant.filter(server ->
-                                            !server.isZooKeeper()
-                                                    || !List.of(
-                                                                    NeededPort.HEALTH,
-                                                                    NeededPort.CONSOLE)
-                                                            .contains(port.name()))
-                                    .isPresent();
-            if (!inUseByServer && port.isOnThisMachine()) {
-                port.bindError().ifPresent(why -> report.add(taken(port, why)));
+                    occupant.filter(server ->
+                                    !server.isZooKeeper()
+                                            || !List.of(NeededPort.HEALTH, NeededPort.CONSOLE)
+                                                    .contains(port.name()))
+                            .isPresent();
+            // The server may be binding its ports, and this bind must not get in its way.
+            if (!starting && port.isOnThisMachine()) {
+                port.bindError()
+                        .filter(why ->
+                                !inUseByServer || (hasServersRights && NeededPort.isForbidden(why)))
+                        .ifPresent(why -> report.add(taken(port, why)));
             }
         }
         occupant.filter(_ -> !starting).ifPresent(server -> checkJmx(server, report));
@@ -71,11 +72,13 @@ final class PortCheck {
     }
 
     private static Finding taken(NeededPort port, String why) {
+        String failure = port + " cannot be opened: " + why + ".";
+        if (NeededPort.isForbidden(why)) {
+            return FindingKind.PORT_TAKEN.found(failure, NeededPort.IF_FORBIDDEN + ".");
+        }
         return FindingKind.PORT_TAKEN.found(
-                port
-                        + " cannot be opened: "
-                        + why
-                        + ". "
+                failure
+                        + " "
                         + OwnerProcess.listeningOn(port.address().getPort())
                                 .map(holder -> holder + " has the port.")
                                 .orElse("This user cannot see which process has the port."));

@@ -20,6 +20,8 @@ import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
 import zabra.server.serving.ensemble.JoinSettings;
 import zabra.server.serving.start.ProgramFiles;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.NewestLog;
 import zabra.storage.StorageException;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
@@ -146,14 +148,28 @@ public final class Preflight {
                 servers.warnOfUnlistedLearners(report.about("the ensemble"));
             }
             monitors.checkVersions(servers.zooKeeperVersions());
+            DefaultsCheck.check(loaded.get(), servers.zooKeeperVersions(), report.about(file));
             servers.progress(report);
-            if (servers.isMigrated() && zooKeeper.isEmpty()) {
+            // If the servers do not answer, the data directory shows what has run here.
+            if (zooKeeper.isEmpty()
+                    && (servers.isMigrated()
+                            || (servers.zooKeeperVersions().isEmpty() && hasZabraRunLast(dirs)))) {
                 report.beQuiet();
             }
         } else if (!offline) {
             var _ = result.tell(new DataLocation(file, null), report.blockers());
         }
         return report;
+    }
+
+    private static boolean hasZabraRunLast(DataDirs dirs) {
+        try {
+            return OwnerProcess.isLocked(dirs)
+                    || NewestLog.hasNewestSnapshot(FileSystemDisk.forReading(dirs.snapshotFiles()));
+        } catch (IOException | StorageException e) {
+            // DirectoryCheck has reported a directory that is missing or unreadable.
+            return false;
+        }
     }
 
     private StartCheck.Server stateOf(Optional<OwnerProcess> occupant) {

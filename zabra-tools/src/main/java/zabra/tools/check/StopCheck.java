@@ -29,13 +29,33 @@ record StopCheck(
         Function<Finding, Optional<Finding>> shown,
         CheckReport report) {
 
-    /** These findings prevent no stop, but somebody who restarts a server should know them. */
-    private static final Set<FindingKind> NOTES =
+    /** These findings advise another setup, and no restart makes them better or worse. */
+    private static final Set<FindingKind> OF_THE_SETUP =
             Set.of(
-                    FindingKind.ENSEMBLE_CONTRADICTION,
-                    FindingKind.RESTART_DIFFERS,
-                    FindingKind.SERVER_DIGEST,
-                    FindingKind.SERVER_DISK_SLOW);
+                    FindingKind.ADMINISTRATOR_NONE,
+                    FindingKind.BACKUP_NONE,
+                    FindingKind.BACKUP_OLD,
+                    FindingKind.BACKUP_STORE_UNKNOWN,
+                    FindingKind.BACKUP_UNKNOWN,
+                    FindingKind.BACKUP_UNRESTORABLE,
+                    FindingKind.DISK_UNGUARDED,
+                    FindingKind.ENSEMBLE_ZONE_UNKNOWN,
+                    FindingKind.JOIN_OPEN,
+                    FindingKind.PURGE_OFF,
+                    FindingKind.RECONFIG_OFF,
+                    FindingKind.TLS_OFF,
+                    FindingKind.TREE_OPEN);
+
+    /** Other parts of the check report these facts, with more details. */
+    private static final Set<FindingKind> REPORTED_ELSEWHERE =
+            Set.of(
+                    FindingKind.CAPACITY_CHILD_LIST,
+                    FindingKind.CAPACITY_SEQUENCE_COUNTER,
+                    FindingKind.CAPACITY_ZNODE_SIZE,
+                    FindingKind.ENSEMBLE_VERSIONS,
+                    FindingKind.ENSEMBLE_ZONE,
+                    FindingKind.SERVER_DOWN,
+                    FindingKind.SETTING_IGNORED);
 
     /**
      * Scripts also run the check to wait for a server. So if the server of the checked file does
@@ -89,10 +109,12 @@ record StopCheck(
         return kinds.stream().map(FindingKind::id).collect(Collectors.toSet());
     }
 
+    /** Also shows the problems that prevent no stop, such as a client that could not come back. */
     private static boolean isShown(Finding found) {
-        return NOTES.stream().anyMatch(found::is)
-                || (found.stop() != StopRule.ENDANGERS
-                        && StopVerdict.Answer.of(found) != StopVerdict.Answer.YES);
+        return found.severity() != Severity.OK
+                && found.stop() != StopRule.ENDANGERS
+                && OF_THE_SETUP.stream().noneMatch(found::is)
+                && REPORTED_ELSEWHERE.stream().noneMatch(found::is);
     }
 
     /**

@@ -32,4 +32,17 @@ final class CheckReportTest {
                         "No blocking problems.");
         assertThat(report.json().split("It refuses mntr", -1)).hasSize(3);
     }
+
+    @Test
+    void theNextStepOfAMigrationComesLast() {
+        CheckReport report = new CheckReport();
+        report.about("server 1").add(FindingKind.SERVER_WORDS.found("It refuses mntr."));
+        report.about("server 2").add(FindingKind.SERVER_WORDS.found("It refuses mntr."));
+        report.about("the migration")
+                .add(FindingKind.MIGRATION_NEXT.fine("Migrate server 1 next."));
+        StringWriter text = new StringWriter();
+        report.print(new PrintWriter(text, true));
+
+        assertThat(text.toString()).endsWith("Migrate server 1 next.\nNo blocking problems.\n");
+    }
 }

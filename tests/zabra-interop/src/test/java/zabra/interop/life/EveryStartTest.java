@@ -196,6 +196,7 @@ final class EveryStartTest {
                 "cp kept $file; dd if=/dev/zero of=$file bs=1 seek=99999 count=99 conv=notrunc",
                 "netty-buffer is damaged"
             },
+            {"lib/netty-buffer-*", "cp kept lib/netty-old.jar; cp kept $file", "mix two versions"},
             {"data/new/*.out", "mkdir $file", "cannot write"},
             {"conf/java.env", "(cat kept; echo JVMFLAGS=-Xms1g) >$file", "Initial heap size"},
             {"conf/java.env", "(cat kept; echo JVMFLAGS=-javaagent:kept) >$file", "is damaged"},
@@ -216,7 +217,7 @@ final class EveryStartTest {
                         if $command >said 2>&1; then exit 1; fi
                         cat said; grep -q '%s' said
                     done
-                    grep -q 'the server keeps running' said; rm -rf $file; mv kept $file
+                    grep -q 'the server keeps running' said; rm -rf $file lib/netty-old.jar; mv kept $file
                     """
                             .formatted((Object[]) fault));
             assertThat(server().orElseThrow().pid()).as(fault[1]).isEqualTo(pid);
@@ -296,6 +297,68 @@ final class EveryStartTest {
         String check = "zabra check --accept=server-details-unknown conf/zoo.cfg";
         run(check + "; chmod 600 jaas.conf; ! " + check);
         assertThat(output()).contains("runs as user nobody, who could not start it again");
+    }
+
+    /** With DynamicUser, systemd hides the data from the server's user outside of the service. */
+    @Test
+    void rootsCheckSeesTheMountsOfAService() throws Exception {
+        assumeRoot();
+        assumeTrue(begin("unshare --mount true").waitFor() == 0, "needs root on Linux");
+        run(
+                "mkdir -m 700 private; mv data private; ln -s private/data data; chown nobody"
+                        + " private/data");
+        assertRefusesAStrangerAfter(
+                """
+                exec unshare --mount sh -ec 'mkdir own; mount --bind private/data own
+                    mount -t tmpfs -o mode=755 none private; mkdir private/data; mount --move own private/data
+                    exec zkServer.sh start-foreground'
+                """);
+        String check = "zabra check --accept=server-details-unknown conf/zoo.cfg";
+        run(check + "; chmod 600 jaas.conf; ! " + check);
+        assertThat(output()).contains("runs as user nobody, who could not start it again");
+    }
+
+    /** In a network of its own, the test can take the right to open the port away. */
+    @Test
+    void aForbiddenPortIsFoundBesideItsServerAndIsNotCalledTaken() throws Exception {
+        assumeTrue(begin("unshare --net ip link set lo up").waitFor() == 0, "needs root on Linux");
+        run(
+                """
+                sed -i /clientPortAddress/d conf/zoo.cfg
+                unshare --net setpriv --bounding-set -net_bind_service bash -ec '
+                    ip link set lo up; zkServer.sh start; zabra check --offline conf/zoo.cfg
+                    echo 65000 65535 >/proc/sys/net/ipv4/ip_local_port_range
+                    echo 65000 >/proc/sys/net/ipv4/ip_unprivileged_port_start
+                    if zabra check --offline conf/zoo.cfg; then exit 1; fi
+                    ! zkServer.sh restart'
+                """);
+        assertThat(output())
+                .containsSubsequence(
+                        "cannot be opened", "CAP_NET_BIND", "FAILED TO START", "CAP_NET_BIND")
+                .doesNotContain("in use", "Stop the process");
+    }
+
+    @Test
+    void onlyAChangeOfTheServersOwnFilesChangesItsStatus() throws Exception {
+        run(
+                """
+                echo 'public class Agent { public static void premain(String options) {} }' >Agent.java
+                echo 'Premain-Class: Agent' >manifest; echo 'rules: []' >agent.yaml
+                "$JAVA_HOME/bin/javac" Agent.java; "$JAVA_HOME/bin/jar" cfm agent.jar manifest Agent.class
+                echo "SERVER_JVMFLAGS+=' -javaagent:$PWD/agent.jar=7071:$PWD/agent.yaml'" >>conf/java.env
+                """);
+        assertRefusesAStrangerAfter("zkServer.sh start");
+        run(
+                """
+                zabra check conf/zoo.cfg
+                mkdir draft; (cat conf/java.env; echo JVMFLAGS=-javaagent:none.jar) >draft/java.env
+                if ZOOCFGDIR=$PWD/draft zabra check conf/zoo.cfg; then exit 1; fi
+                touch lib/*.jar agent.yaml; echo maxClientCnxns=99 >>conf/zoo.cfg
+                until zabra status conf/zoo.cfg >status; grep restart-[dfu] status; do :; done
+                ! grep restart-[fu] status
+                """);
+        run("echo '  typo' >>agent.yaml; while zabra check conf/zoo.cfg; do :; done");
+        assertThat(output()).contains("nothing proves the change of " + home.resolve("agent.yaml"));
     }
 
     @Test

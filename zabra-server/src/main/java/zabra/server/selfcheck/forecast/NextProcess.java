@@ -17,6 +17,7 @@ import zabra.server.config.ConfigSource;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
+import zabra.server.serving.start.CopiedJars;
 import zabra.server.serving.start.JvmFiles;
 import zabra.server.serving.start.ProcessFlags;
 import zabra.server.serving.start.ProgramFiles;
@@ -37,13 +38,16 @@ public final class NextProcess {
 
     private final Optional<Path> config;
     private final State atStart;
+    private final CopiedJars copiedJars;
+    private final Map<Path, String> agentsAtStart = agentFiles(ProcessFlags.untried());
     private volatile Optional<Checked> checked = Optional.empty();
     private volatile List<String> blockers = List.of();
 
     /** Call it before the server loads its data, so that an edit during the start counts. */
     public NextProcess(ServerConfig started) {
         config = started.monitor().source().flatMap(ConfigSource::file);
-        atStart = state();
+        atStart = new State(StartFiles.environment(config), ProgramFiles.read());
+        copiedJars = new CopiedJars(atStart.program);
     }
 
     /** Reads the files as they are now. */
@@ -56,7 +60,26 @@ public final class NextProcess {
     }
 
     private State state() {
-        return new State(StartFiles.environment(config), ProgramFiles.read());
+        return new State(StartFiles.environment(config), copiedJars.ignoreIn(ProgramFiles.read()));
+    }
+
+    /**
+     * The files of this server's agents that have changed, unless the next process lacks that
+     * agent. No check runs an agent, and an agent ends the JVM if it refuses its file.
+     */
+    List<Path> changedAgentFiles(Changes files) {
+        Map<Path, String> next =
+                agentFiles(
+                        files.otherFlags()
+                                .map(NextFlags::untried)
+                                .orElseGet(ProcessFlags::untried));
+        return StartFiles.changed(agentsAtStart, next).stream()
+                .filter(agentsAtStart::containsKey)
+                .toList();
+    }
+
+    private static Map<Path, String> agentFiles(List<String> flags) {
+        return StartFiles.checksums(JvmFiles.ofAgents(flags));
     }
 
     /** The ids of the findings with which the last check of this server's zoo.cfg has failed. */
@@ -65,15 +88,16 @@ public final class NextProcess {
     }
 
     /**
-     * Takes the flags of a check that has read today's files. Any other check withdraws the earlier
-     * flags. Returns whether the next start must be tested again.
+     * Takes the flags of a check that has read today's files. Any other check of this server's
+     * zoo.cfg withdraws the earlier flags. Returns whether the next start must be tested again.
      */
     boolean note(NextFlags flags) {
+        if (flags.result().filter(result -> !isOwn(Path.of(result.config()))).isPresent()) {
+            return false;
+        }
         State now = state();
         boolean hadResult = hasResult();
-        flags.result()
-                .filter(result -> isOwn(Path.of(result.config())))
-                .ifPresent(result -> blockers = List.copyOf(result.blockers()));
+        flags.result().ifPresent(result -> blockers = List.copyOf(result.blockers()));
         checked =
                 Optional.of(new Checked(now, flags))
                         .filter(_ ->

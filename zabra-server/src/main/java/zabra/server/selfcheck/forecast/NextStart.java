@@ -248,6 +248,8 @@ public final class NextStart {
     private Optional<Finding> checkProcess(
             NextProcess.Changes files, Map<String, Set<Proof>> changed) throws IOException {
         StartTrial.refuse(files.jvmProblems().stream().map(JvmFiles.Problem::text).findFirst());
+        process.changedAgentFiles(files)
+                .forEach(file -> changed.put(file.toString(), Set.of(Proof.NONE)));
         if (files.checked().isPresent()) {
             files.environment().forEach(file -> changed.put(file.toString(), Set.of(Proof.START)));
             files.program().stream()

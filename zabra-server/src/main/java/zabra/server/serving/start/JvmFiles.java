@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,6 +64,22 @@ public final class JvmFiles {
                 .map(agent -> agent.group(2));
     }
 
+    /** The files of the agents among these flags, and the YAML files that their options name. */
+    public static Stream<Path> ofAgents(List<String> flags) {
+        return flags.stream()
+                .map(AGENT::matcher)
+                .filter(Matcher::matches)
+                .flatMap(agent -> Stream.concat(Stream.of(agent.group(2)), yamlFiles(agent)))
+                .flatMap(ProgramFiles::path);
+    }
+
+    private static Stream<String> yamlFiles(Matcher agent) {
+        return Stream.ofNullable(agent.group(3))
+                .filter(options -> !NO_FILE.matcher(options).find())
+                .flatMap(options -> AGENT_YAML.matcher(options).results())
+                .map(yaml -> yaml.group(1));
+    }
+
     public static List<Problem> problems(List<String> flags, Map<String, String> environment) {
         List<Problem> found = new ArrayList<>();
         for (String flag : flags) {
@@ -73,13 +88,7 @@ public final class JvmFiles {
             Matcher log = LOG.matcher(flag);
             if (agent.matches()) {
                 checkAgent(agent.group(1), agent.group(2), found);
-                AGENT_YAML
-                        .matcher(
-                                Optional.ofNullable(agent.group(3))
-                                        .filter(options -> !NO_FILE.matcher(options).find())
-                                        .orElse(""))
-                        .results()
-                        .forEach(yaml -> checkReadable(agent.group(1), yaml.group(1), found));
+                yamlFiles(agent).forEach(yaml -> checkReadable(agent.group(1), yaml, found));
             } else if (read.matches()) {
                 checkReadable(read.group(1), read.group(2), found);
             } else if (log.matches() && !isWritable(log.group(1), environment)) {

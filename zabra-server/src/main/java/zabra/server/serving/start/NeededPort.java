@@ -27,8 +27,10 @@ public record NeededPort(String name, InetSocketAddress address) {
     static final String QUORUM = "the quorum port";
     static final String ELECTION = "the election port";
 
-    /** Below it, a port can also be closed to this user. */
-    private static final int FIRST_UNPRIVILEGED = 1024;
+    /** The advice for a port that {@link #isForbidden}. */
+    public static final String IF_FORBIDDEN =
+            "Let the server's user open this port, or choose another port. A port below 1024 needs"
+                    + " the capability CAP_NET_BIND_SERVICE, and SELinux can forbid any port";
 
     private static final int CONNECT_MILLIS = 200;
 
@@ -98,11 +100,16 @@ public record NeededPort(String name, InetSocketAddress address) {
 
     /** Whether another server has the port. The address must be one of this machine. */
     boolean isTaken() {
-        return bindError()
-                        .filter(why ->
-                                address.getPort() >= FIRST_UNPRIVILEGED || why.contains("in use"))
-                        .isPresent()
+        return bindError().filter(why -> !isForbidden(why)).isPresent()
                 && (isWildcard() || !refusesConnections());
+    }
+
+    /**
+     * Whether this error of a bind says that this process may not open the port. Linux says so also
+     * while another process has the port.
+     */
+    public static boolean isForbidden(String bindError) {
+        return bindError.contains("Permission denied") || bindError.contains("not permitted");
     }
 
     /** A socket that does not listen, such as that of a client, is no server. */

@@ -64,7 +64,7 @@ public record ProgramFiles(Map<Path, String> stamps) {
     }
 
     /** Empty if this locale cannot encode the name. The JVM cannot open such a file either. */
-    private static Stream<Path> path(String name) {
+    static Stream<Path> path(String name) {
         try {
             return Stream.of(Path.of(name));
         } catch (InvalidPathException e) {
@@ -72,7 +72,7 @@ public record ProgramFiles(Map<Path, String> stamps) {
         }
     }
 
-    private static Optional<String> stamp(Path file) {
+    static Optional<String> stamp(Path file) {
         try {
             return Optional.of(Files.readAttributes(file, BasicFileAttributes.class))
                     .filter(found -> found.isRegularFile() && Files.isReadable(file))

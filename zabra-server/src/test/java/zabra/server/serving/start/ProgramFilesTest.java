@@ -71,4 +71,16 @@ final class ProgramFilesTest {
         Files.setLastModifiedTime(write("etc/java.security", "first"), FileTime.fromMillis(0));
         assertThat(read()).isEqualTo(atStart);
     }
+
+    @ParameterizedTest
+    @CsvSource({"first, true, 0", "other, true, 1", "first, false, 1"})
+    void aJarWithANewTimeCountsUnlessItsContentIsKnownToStay(
+            String content, boolean seenBefore, int changes) throws IOException {
+        CopiedJars copies = new CopiedJars(atStart);
+        if (seenBefore) {
+            assertThat(copies.ignoreIn(read())).isEqualTo(atStart);
+        }
+        Files.setLastModifiedTime(write("lib/a.jar", content), FileTime.fromMillis(0));
+        assertThat(copies.ignoreIn(read()).changesSince(atStart)).hasSize(changes);
+    }
 }
