@@ -64,7 +64,7 @@ can_change_user() { [[ $(setpriv --help 2>&1) == *--reuid* ]]; }
 
 # Prints why the running server could not start again with its present user, groups and mounts. systemd would use the same.
 service_problem() (
-    local pid ids mounts problem
+    local pid ids mounts problem file=$config
     read -r pid 2>/dev/null <"$(setting dataDir)/version-2/zabra.lock" || return 0
     # Root may check a draft of zoo.cfg, which the service does not read.
     [ "$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | tail -n 1)" -ef "$config" ] || return 0
@@ -78,13 +78,13 @@ service_problem() (
     # The user may reach the data only through the mounts of the service, as with systemd's DynamicUser.
     if mounts=$(readlink "/proc/$pid/ns/mnt") && [ "$mounts" != "$(readlink /proc/self/ns/mnt)" ]; then
         as_owner=(nsenter --target "$pid" --mount --wd "${as_owner[@]}")
-        [[ $config == /* ]] || config=$PWD/$config
+        [[ $file == /* ]] || file=$PWD/$file
     fi
     # Root may check with a release that is not installed yet, or that the service cannot see.
     "${as_owner[@]}" test -e "$ZOOBINDIR/zabra" 2>/dev/null || return 0
     # A server in the foreground can do without a log file.
     unset ZOO_LOG_DIR
-    problem=$(owner_problem)
+    problem=$(config=$file owner_problem)
     [ -z "$problem" ] || echo "The server runs as user $("${as_owner[@]}" id -un), who could not start it again: $problem"
 )
 
