@@ -73,7 +73,12 @@ final class AbsentMemberTest {
     void anotherMemberAnswersAtItsAddress() throws Exception {
         servers.lines.put(3, servers.quorumAddress(3));
         servers.start(1, 2);
-        assertAllSay("was not asked: server 1 answers at " + servers.address(1));
+        assertAllSay("does not answer: nothing listens at its election port");
+        // ZooKeeper would listen there, and would not answer at its quorum port either.
+        try (ServerSocket _ =
+                new ServerSocket(servers.electionPort(3), 50, InetAddress.getLoopbackAddress())) {
+            assertAllSay("was not asked: server 1 answers at " + servers.address(1));
+        }
     }
 
     @Test

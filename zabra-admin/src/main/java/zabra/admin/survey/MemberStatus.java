@@ -119,6 +119,12 @@ public record MemberStatus(
                 Optional.empty());
     }
 
+    /** A member whose client address is unknown, and whose election ports are closed. */
+    public static MemberStatus stopped(long sid) {
+        return of(sid, NO_ADDRESS, Mode.SILENT, "nothing listens at its election port")
+                .with(Obstacle.PORT_CLOSED);
+    }
+
     /** A server that has not answered yet. */
     public static MemberStatus late(long sid, String address) {
         return of(sid, address, Mode.UNKNOWN, "").with(Obstacle.LATE);

@@ -39,7 +39,8 @@ public final class Findings {
                             + " server.");
         }
         if (server.mode() == MemberStatus.Mode.UNKNOWN
-                || server.address().equals(MemberStatus.NO_ADDRESS)) {
+                || (server.address().equals(MemberStatus.NO_ADDRESS)
+                        && server.obstacle() != MemberStatus.Obstacle.PORT_CLOSED)) {
             return FindingKind.SERVER_UNASKED.found(text);
         }
         String check =

@@ -1,6 +1,7 @@
 package zabra.network.client;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -24,11 +25,26 @@ public final class SrvrClient {
         this.tls = tls;
     }
 
-    /**
-     * Waits for the answer; empty if the member is unreachable or silent. The text is empty if it
-     * refuses us, for example because of our certificate.
-     */
+    /** How a question has ended. */
+    public enum End {
+        /** The text is empty if the member refuses us, for example because of our certificate. */
+        ANSWERED,
+        PORT_CLOSED,
+        UNREACHABLE,
+        /** The member has accepted the connection, and has not answered in time. */
+        SILENCE
+    }
+
+    /** The text is empty without an answer. */
+    public record Reply(End end, String text) {}
+
+    /** The text of {@link #reply}; empty if the member is unreachable or silent. */
     public Optional<String> ask(PeerAddress address) {
+        return Optional.of(reply(address)).filter(one -> one.end == End.ANSWERED).map(Reply::text);
+    }
+
+    /** Waits for the answer. */
+    public Reply reply(PeerAddress address) {
         boolean connected = false;
         try (Socket socket =
                 tls.isPresent()
@@ -38,14 +54,17 @@ public final class SrvrClient {
             connected = true;
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            return Optional.of(
+            return new Reply(
+                    End.ANSWERED,
                     new String(
                             socket.getInputStream().readNBytes(ANSWER_BYTES),
                             StandardCharsets.UTF_8));
         } catch (IOException e) {
-            return connected && !(e instanceof SocketTimeoutException)
-                    ? Optional.of("")
-                    : Optional.empty();
+            if (connected) {
+                return new Reply(
+                        e instanceof SocketTimeoutException ? End.SILENCE : End.ANSWERED, "");
+            }
+            return new Reply(e instanceof ConnectException ? End.PORT_CLOSED : End.UNREACHABLE, "");
         }
     }
 }

@@ -25,6 +25,7 @@ import zabra.admin.survey.Route;
 import zabra.admin.survey.Survey;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.network.client.ElectionPorts;
 
 /**
  * One search for the members. It asks the client addresses by four-letter words, because a relay
@@ -58,6 +59,9 @@ final class MemberSearch {
 
     /** The members from which a relay has got no answer. */
     private final Set<Long> unanswered = ConcurrentHashMap.newKeySet();
+
+    /** The members that a relay has asked in vain. A session does not tell why. */
+    private final Set<Long> unreached = ConcurrentHashMap.newKeySet();
 
     MemberSearch(
             Endpoints endpoints,
@@ -110,7 +114,27 @@ final class MemberSearch {
         unanswered.forEach(sid ->
                 probeOf(sid).filter(ServerProbe::hidesFacts).ifPresent(ServerProbe::noteLate));
         askLaggingAgain();
-        return new FoundMembers(members(), servers(), probes.values().stream().distinct().toList());
+        return new FoundMembers(
+                members(),
+                Survey.askAll(servers(), this::unlessStopped),
+                probes.values().stream().distinct().toList());
+    }
+
+    /**
+     * A member whose line has no client port may have an unknown address. If a relay has not
+     * reached that member either, its election port shows whether it runs.
+     */
+    private MemberStatus unlessStopped(MemberStatus server) {
+        return purpose != Purpose.CHECK
+                        && server.mode() == MemberStatus.Mode.UNKNOWN
+                        && unreached.contains(server.sid())
+                        && members()
+                                .map(all -> all.members().get(server.sid()))
+                                .filter(member -> !member.hasClientAddress())
+                                .filter(ElectionPorts::areClosed)
+                                .isPresent()
+                ? MemberStatus.stopped(server.sid())
+                : server;
     }
 
     /** Only the status and the check need the client port of a standalone local server. */
@@ -375,6 +399,9 @@ final class MemberSearch {
         } catch (AdminException e) {
             if (e.kind() == AdminException.Kind.NO_ANSWER) {
                 unanswered.add(sid);
+            }
+            if (!e.isRefusal()) {
+                unreached.add(sid);
             }
             return Optional.empty();
         }

@@ -25,6 +25,7 @@ import zabra.admin.survey.Survey;
 import zabra.admin.verdict.Judge;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.network.client.ElectionPorts;
 import zabra.network.client.SrvrClient;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
@@ -53,6 +54,9 @@ public final class MemberProbes {
     /** The leader answers first, so that the time between two answers does not look like lag. */
     private static final long HEAD_START_MILLIS = 100;
 
+    /** ZooKeeper logs each connection to its election port, so an open port is left alone. */
+    private static final long ELECTION_PORT_PAUSE_MILLIS = 15_000;
+
     /** One question to a member, and what a caller gets while that question runs. */
     private record Probe(
             long millis,
@@ -73,6 +77,12 @@ public final class MemberProbes {
 
     /** The members whose last answer had facts. */
     private final Set<Long> withFacts = ConcurrentHashMap.newKeySet();
+
+    /** The client port that each member has told last. */
+    private final Map<Long, Integer> toldPorts = new ConcurrentHashMap<>();
+
+    /** When the election port of each member was last found open. */
+    private final Map<Long, Long> runningMillis = new ConcurrentHashMap<>();
 
     public MemberProbes(
             Supplier<ServerConfig> config,
@@ -179,7 +189,7 @@ public final class MemberProbes {
                         .filter(before -> now - before.millis < SILENCE_MILLIS)
                         .flatMap(before -> before.answer.join())
                         .filter(before -> before.status().mode() == Mode.SILENT);
-        MemberStatus late = MemberStatus.late(member.sid(), place(member, clientPort()));
+        MemberStatus late = MemberStatus.late(member.sid(), place(member));
         probes.put(
                 member.sid(),
                 new Probe(
@@ -209,12 +219,7 @@ public final class MemberProbes {
                 expected
                         ? facts(sid)
                         : Survey.within(PATIENCE_MILLIS / 2, Optional.empty(), () -> facts(sid));
-        String place =
-                place(
-                        member,
-                        facts.flatMap(told -> told.state().ports())
-                                .flatMap(ports -> ports.of(securePort))
-                                .orElse(clientPort()));
+        String place = place(member);
         if (facts.isPresent()) {
             return at(
                     member,
@@ -226,14 +231,13 @@ public final class MemberProbes {
         }
         Optional<PeerAddress> address = address(member, all);
         if (address.isEmpty() && !expected) {
-            return Optional.empty();
+            return isStopped(member)
+                    ? at(member, OptionalLong.empty(), MemberStatus.stopped(sid))
+                    : Optional.empty();
         }
         MemberStatus seen =
-                address.flatMap(client.get()::ask)
-                        .filter(text -> !expected || !text.isEmpty())
-                        .map(text ->
-                                MemberStatus.of(
-                                        new WordAnswer(text), place, clock.monotonicMillis()))
+                address.map(client.get()::reply)
+                        .map(reply -> status(sid, place, reply, expected))
                         .orElseGet(() -> MemberStatus.of(sid, place, Mode.SILENT, ""));
         if (seen.isZooKeeper()) {
             withFacts.remove(sid);
@@ -245,19 +249,59 @@ public final class MemberProbes {
                 seen.hasAnswered() && hasFacts ? seen.with(Obstacle.LATE) : seen);
     }
 
+    /** The obstacle tells the judge whether a silent member may still serve unseen. */
+    private MemberStatus status(long sid, String place, SrvrClient.Reply reply, boolean expected) {
+        MemberStatus silent = MemberStatus.of(sid, place, Mode.SILENT, "");
+        return switch (reply.end()) {
+            case ANSWERED ->
+                    expected && reply.text().isEmpty()
+                            ? silent
+                            : MemberStatus.of(
+                                    new WordAnswer(reply.text()), place, clock.monotonicMillis());
+            case PORT_CLOSED -> silent.with(Obstacle.PORT_CLOSED);
+            case SILENCE -> silent.with(Obstacle.SILENCE);
+            case UNREACHABLE -> silent;
+        };
+    }
+
+    private boolean isStopped(Member member) {
+        long now = clock.monotonicMillis();
+        Long running = runningMillis.get(member.sid());
+        if (running != null && now - running < ELECTION_PORT_PAUSE_MILLIS) {
+            return false;
+        }
+        boolean stopped = ElectionPorts.areClosed(member);
+        if (!stopped) {
+            runningMillis.put(member.sid(), now);
+        }
+        return stopped;
+    }
+
     private Optional<ServerFacts> facts(long sid) {
         Optional<ServerFacts> facts = members.ask(sid, Operations.FACTS.call()).report();
         facts.ifPresent(_ -> withFacts.add(sid));
+        facts.flatMap(told -> told.state().ports())
+                .flatMap(ports -> ports.of(securePort))
+                .ifPresent(port -> toldPorts.put(sid, port));
         return facts;
     }
 
-    /** A member whose line names no port probably has the port of this server. */
     private int clientPort() {
         return securePort ? status.secureClientPort() : status.clientPort();
     }
 
-    private String place(Member member, int port) {
-        InetSocketAddress address = ClientAddresses.of(member, Math.max(0, port), securePort);
+    /**
+     * A member that has told no port, and whose line names none, probably has that of this server.
+     */
+    private int clientPort(Member member) {
+        return toldPorts.getOrDefault(member.sid(), Math.max(0, clientPort()));
+    }
+
+    private String place(Member member) {
+        InetSocketAddress address = ClientAddresses.of(member, clientPort(member), securePort);
+        if (member.sid() != ownId && isOwn(address, member)) {
+            return MemberStatus.NO_ADDRESS;
+        }
         return address.getPort() == 0 ? address.getHostString() : ClientAddresses.text(address);
     }
 
@@ -267,13 +311,16 @@ public final class MemberProbes {
      */
     private Optional<PeerAddress> address(Member member, Membership all) {
         return Optional.ofNullable(
-                        ClientAddresses.of(all, Math.max(0, clientPort()), securePort)
-                                .get(member.sid()))
-                .filter(at ->
-                        at.getPort() > 0
-                                && !(isLoopback(at.getHostString())
-                                        && at.getPort() == clientPort()
-                                        && !member.hasClientAddress()))
+                        ClientAddresses.of(all, clientPort(member), securePort).get(member.sid()))
+                .filter(at -> at.getPort() > 0 && !isOwn(at, member))
                 .map(at -> new PeerAddress(at.getHostString(), at.getPort()));
+    }
+
+    /** Whether the guess for a member's address has led to this server. */
+    private boolean isOwn(InetSocketAddress address, Member member) {
+        return !toldPorts.containsKey(member.sid())
+                && isLoopback(address.getHostString())
+                && address.getPort() == clientPort()
+                && !member.hasClientAddress();
     }
 }
