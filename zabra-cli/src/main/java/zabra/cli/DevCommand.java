@@ -46,7 +46,6 @@ import zabra.tools.dev.ServerFiles;
         })
 final class DevCommand extends Subcommand {
     private static final int USUAL_PORT = 2181;
-    private static final int USUAL_CONSOLE_PORT = 8181;
     private static final int USUAL_SERVERS = 3;
     private static final int PORT_MAX = 65535;
 
@@ -60,7 +59,14 @@ final class DevCommand extends Subcommand {
             names = "--port",
             description =
                     "The client port of the first server; the others use the next ones. 0 chooses"
-                            + " free ports. Default: 2181, or free ports if one of them is taken.")
+                            + " free ports. Default: 2181, or free ports if one of them is taken."
+                            + " Each server's console, quorum and election ports are "
+                            + EnsembleLayout.CONSOLE_OFFSET
+                            + ", "
+                            + EnsembleLayout.QUORUM_OFFSET
+                            + " and "
+                            + EnsembleLayout.ELECTION_OFFSET
+                            + " higher, if they are free.")
     private Integer port;
 
     @Option(
@@ -105,8 +111,11 @@ final class DevCommand extends Subcommand {
                 data == null ? Files.createTempDirectory("zabra-dev-") : data.toAbsolutePath();
 
         EnsembleLayout layout =
-                EnsembleLayout.of(directory, host, ports)
-                        .withConsoles(ports.getFirst() == USUAL_PORT ? USUAL_CONSOLE_PORT : 0);
+                EnsembleLayout.withConsoles(
+                        directory,
+                        host,
+                        ports,
+                        ports.getFirst() == (port == null ? USUAL_PORT : port));
         layout.write();
         out.println(
                 "Starting " + (count == 1 ? "a server" : count + " servers") + " in " + directory);

@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import zabra.storage.DurableFiles;
 
 /**
@@ -25,6 +23,14 @@ public record EnsembleLayout(
 
     /** Quorum and election ports always use the loopback address. */
     private static final String LOOPBACK = "127.0.0.1";
+
+    /** A server's other ports lie this far above its client port, as 8181 does above 2181. */
+    public static final int CONSOLE_OFFSET = 6000;
+
+    public static final int QUORUM_OFFSET = 6350;
+    public static final int ELECTION_OFFSET = 6750;
+
+    private static final int PORT_MAX = 65535;
 
     /**
      * One server.
@@ -53,14 +59,36 @@ public record EnsembleLayout(
     }
 
     /**
-     * Chooses ports between servers.
+     * Chooses free ports between servers.
      *
      * @param clientPorts one for each server
      * @throws IOException where no free ports are found
      */
     public static EnsembleLayout of(Path directory, String host, List<Integer> clientPorts)
             throws IOException {
-        List<Integer> ports = FreePorts.find(LOOPBACK, 2 * clientPorts.size(), clientPorts);
+        List<Server> servers = servers(directory, clientPorts, false, new ArrayList<>(clientPorts));
+        return new EnsembleLayout(directory, host, servers, List.of());
+    }
+
+    /**
+     * The same, with a console for each server on the loopback address.
+     *
+     * @param predictable whether to prefer the ports at the offsets from the client ports
+     */
+    public static EnsembleLayout withConsoles(
+            Path directory, String host, List<Integer> clientPorts, boolean predictable)
+            throws IOException {
+        List<Integer> used = new ArrayList<>(clientPorts);
+        List<Integer> consoles = take(clientPorts, predictable ? CONSOLE_OFFSET : 0, used);
+        return new EnsembleLayout(
+                directory, host, servers(directory, clientPorts, predictable, used), consoles);
+    }
+
+    private static List<Server> servers(
+            Path directory, List<Integer> clientPorts, boolean predictable, List<Integer> used)
+            throws IOException {
+        List<Integer> quorum = take(clientPorts, predictable ? QUORUM_OFFSET : 0, used);
+        List<Integer> election = take(clientPorts, predictable ? ELECTION_OFFSET : 0, used);
         List<Server> servers = new ArrayList<>();
         for (int i = 0; i < clientPorts.size(); i++) {
             servers.add(
@@ -68,34 +96,29 @@ public record EnsembleLayout(
                             i + 1,
                             directory.resolve(PREFIX + (i + 1)),
                             clientPorts.get(i),
-                            ports.get(2 * i),
-                            ports.get(2 * i + 1)));
+                            quorum.get(i),
+                            election.get(i)));
         }
-        return new EnsembleLayout(directory, host, servers, List.of());
+        return servers;
     }
 
     /**
-     * Adds a console to each server, on the loopback address.
-     *
-     * @param first the port of the first one; free ports are used if it is 0, or if a port is taken
+     * The ports at this offset, or free ones if one of them is used or taken, as with the offset 0.
      */
-    public EnsembleLayout withConsoles(int first) throws IOException {
-        List<Integer> used =
-                servers.stream()
-                        .flatMap(each ->
-                                Stream.of(
-                                        each.clientPort(), each.quorumPort(), each.electionPort()))
-                        .toList();
-        List<Integer> ports = IntStream.range(first, first + servers.size()).boxed().toList();
-        boolean free = first > 0;
+    private static List<Integer> take(List<Integer> clientPorts, int offset, List<Integer> used)
+            throws IOException {
+        List<Integer> ports = clientPorts.stream().map(port -> port + offset).toList();
+        boolean free = true;
         for (int port : ports) {
-            free = free && !used.contains(port) && FreePorts.isFree(LOOPBACK, port);
+            free =
+                    free
+                            && port <= PORT_MAX
+                            && !used.contains(port)
+                            && FreePorts.isFree(LOOPBACK, port);
         }
-        return new EnsembleLayout(
-                directory,
-                host,
-                servers,
-                free ? ports : FreePorts.find(LOOPBACK, servers.size(), used));
+        List<Integer> taken = free ? ports : FreePorts.find(LOOPBACK, ports.size(), used);
+        used.addAll(taken);
+        return taken;
     }
 
     /** The URL of a server's console. */

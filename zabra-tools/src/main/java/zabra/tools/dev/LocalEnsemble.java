@@ -89,11 +89,10 @@ public final class LocalEnsemble {
             if (children.stream().noneMatch(child -> mode(child).isEmpty())) {
                 return true;
             }
+            // A busy machine is slow. A server that cannot start ends by itself.
             if (System.nanoTime() > deadline) {
-                print(
-                        "The servers are not serving after a minute; see their logs in "
-                                + layout.directory());
-                return false;
+                print("Still waiting for the servers; see their logs in " + layout.directory());
+                deadline = System.nanoTime() + START_TIMEOUT_MILLIS * 1_000_000;
             }
         }
         return false;
