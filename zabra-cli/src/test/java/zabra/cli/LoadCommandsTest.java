@@ -109,6 +109,37 @@ final class LoadCommandsTest {
         assertThat(admin(0, "session show " + session).out()).contains("/batch/lock");
     }
 
+    /** Each word is one argument, also with a space in it. */
+    private Run typed(String... words) {
+        return Run.of(
+                Stream.concat(Stream.of(words), Stream.of(servers.file(1).toString()))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void limitsAndFiltersTakeTheSameSpellings() throws Exception {
+        for (String identity :
+                List.of("digest: bob", "ip:127.0.0.0/8", InProcessEnsemble.digest("bob"))) {
+            Run set = typed("limit", "set", "few", "--watches", "1", "--identity", identity);
+            assertThat(set.err()).as(identity).isEmpty();
+            assertThatThrownBy(() -> bob.exists("/batch/more", _ -> {}).await())
+                    .as(identity)
+                    .isInstanceOf(ClientException.class);
+            assertThat(typed("top", "--recent", "--identity", identity).out()).contains(session);
+            assertThat(typed("session", "list", "--filter", identity).out()).contains(session);
+            admin(0, "limit remove few");
+        }
+        assertThat(admin(0, "top --recent --path /batch/").out()).contains(session);
+        assertThat(admin(0, "who /batch/lock/").out()).contains(session);
+        assertThat(admin(0, "top --identity digest:*").err()).contains("no wildcard");
+        assertThat(admin(0, "top --path /shop,/stock").err()).contains("not as a list");
+        assertThat(admin(2, "limit set few --watches 1 --identity digest:ann:her-password").err())
+                .contains("Write digest:ann")
+                .doesNotContain("her-password");
+        admin(0, "limit set few --watches 1 --path /shop,/stock");
+        assertThat(admin(0, "limit list").err()).contains("not as a list");
+    }
+
     @Test
     void aLimitHoldsOnEveryServerAfterARestart() throws Exception {
         admin(0, "limit set none --path /batch --ephemerals 0");

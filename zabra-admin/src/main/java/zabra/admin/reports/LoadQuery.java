@@ -1,5 +1,10 @@
 package zabra.admin.reports;
 
+import java.util.Optional;
+import zabra.peer.access.TypedIdentity;
+import zabra.peer.access.TypedPath;
+import zabra.protocol.Printable;
+
 /**
  * Selects the requests of a load report.
  *
@@ -18,5 +23,16 @@ public record LoadQuery(boolean recent, Filter filter, String value) {
 
     public static LoadQuery all(boolean recent) {
         return new LoadQuery(recent, Filter.NONE, "");
+    }
+
+    /** Says why the filter may not select the requests that were meant. */
+    public Optional<String> mistake() {
+        Optional<String> mistake =
+                switch (filter) {
+                    case NONE, SESSION -> Optional.empty();
+                    case IDENTITY -> TypedIdentity.stored(value).mistake();
+                    case PATH -> TypedPath.mistake(value);
+                };
+        return mistake.map(text -> Printable.line("the filter may match nobody: " + text));
     }
 }

@@ -75,7 +75,10 @@ public interface Reports {
     /** The report {@code /limits}. */
     record Limits(int version, List<String> problems, List<Limit> limits) {}
 
-    /** The keys of the maps are resources. {@code used} lacks those that are rates. */
+    /**
+     * The keys of the maps are resources. {@code used} lacks those that are rates. {@code warning}
+     * says why the limit may match nobody.
+     */
     record Limit(
             String name,
             @OrNull String path,
@@ -85,7 +88,8 @@ public interface Reports {
             String mode,
             Map<String, Number> max,
             Map<String, Number> used,
-            Map<String, Number> exceeded) {}
+            Map<String, Number> exceeded,
+            Optional<String> warning) {}
 
     /** The report {@code /capacity}. */
     record Capacity(List<Usage> capacity) {}

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import zabra.peer.access.TypedIdentity;
 import zabra.peer.load.ClientInfo;
 
 /**
@@ -15,9 +17,12 @@ import zabra.peer.load.ClientInfo;
  * @param after the page begins behind this id; 0 for the first page
  * @param rows the most sessions that one server reports, at least 1
  * @param limited whether to list only sessions that a limit slows
- * @param text a part of the id, the address or an identity, in any case; empty for all
+ * @param text a part of the id, the address or an identity, in any case, or a whole identity as
+ *     {@link TypedIdentity} reads it; empty for all
  */
 public record SessionQuery(long after, int rows, boolean limited, String text) {
+    private static final Pattern IDENTITY = Pattern.compile("\\w+:.+");
+
     public SessionQuery {
         if (rows < 1) {
             throw new IllegalArgumentException("a page needs at least one row");
@@ -73,6 +78,12 @@ public record SessionQuery(long after, int rows, boolean limited, String text) {
                                         "0x" + Long.toHexString(client.sessionId()),
                                         client.address()),
                                 client.identities().stream())
-                        .anyMatch(each -> each.toLowerCase(Locale.ROOT).contains(text));
+                        .map(each -> each.toLowerCase(Locale.ROOT))
+                        .anyMatch(each -> each.contains(text) || namesIdentity(each));
+    }
+
+    private boolean namesIdentity(String shown) {
+        return IDENTITY.matcher(text).matches()
+                && TypedIdentity.parse(text).withoutSecret().covers(shown);
     }
 }

@@ -131,7 +131,11 @@ public record EnsembleLoad(
                         .sorted(Comparator.comparing(each -> each.row().name()))
                         .toList(),
                 Answer.reports(answers).stream()
-                        .flatMap(each -> each.problems().stream())
+                        .flatMap(each ->
+                                Stream.concat(
+                                        each.problems().stream(),
+                                        each.limits().stream()
+                                                .flatMap(limit -> limit.warning().stream())))
                         .distinct()
                         .toList());
     }

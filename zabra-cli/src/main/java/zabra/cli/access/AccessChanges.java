@@ -2,6 +2,7 @@ package zabra.cli.access;
 
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.review.RuleReview;
 import zabra.admin.survey.AccessSurvey;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
@@ -72,7 +73,7 @@ record AccessChanges(Report report, AccessLine line) {
     }
 
     int confirmed(Change change) throws InterruptedException {
-        List<String> warnings = review(change.now().enforced(), AccessViews.IN_FORCE, change);
+        List<String> warnings = review(change.now().enforced(), RuleReview.IN_FORCE, change);
         Refusals.Report refused = change.survey().refused();
         List<String> lines = AccessText.refusals("Refused during the trial", refused);
         return print(

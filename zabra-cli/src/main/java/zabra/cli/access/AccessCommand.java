@@ -21,8 +21,9 @@ import zabra.cli.client.Connections;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Subcommand;
 import zabra.peer.access.RuleText;
+import zabra.peer.access.TypedIdentity;
+import zabra.peer.access.TypedPath;
 import zabra.protocol.Id;
-import zabra.protocol.Paths;
 import zabra.tools.access.AccessAdmin;
 import zabra.tools.access.AccessLine;
 import zabra.tools.access.RuleFile;
@@ -236,11 +237,12 @@ public final class AccessCommand extends Subcommand {
     private String operand() {
         String word = argument;
         if (action == Action.EXPLAIN) {
-            if (word == null || !Paths.isValid(word)) {
+            try {
+                return TypedPath.parse(word == null ? "" : word);
+            } catch (IllegalArgumentException e) {
                 throw report.usage(
-                        "Expected the path of a znode, as in: zabra access explain /app");
+                        "Expected the path of a znode, as in: zabra access explain /app", e);
             }
-            return word;
         }
         if (action == Action.APPLY || (action == Action.REHEARSE && !stop)) {
             if (word == null || word.isEmpty() || word.endsWith(".cfg")) {
@@ -263,8 +265,7 @@ public final class AccessCommand extends Subcommand {
 
     private Id identity(String text) {
         try {
-            String[] parts = RuleText.client(text).split(":", 2);
-            return new Id(parts[0], parts[1]);
+            return TypedIdentity.stored(RuleText.client(TypedIdentity.parse(text).toString())).id();
         } catch (IllegalArgumentException e) {
             throw report.usage("Invalid --client: " + e.getMessage(), e);
         }

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import zabra.admin.reports.AccessReports;
+import zabra.admin.review.KnownClients;
+import zabra.admin.review.RuleReview;
 import zabra.admin.survey.AccessSurvey;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
@@ -20,8 +21,6 @@ import zabra.protocol.Id;
 import zabra.protocol.Printable;
 import zabra.tools.access.AccessLine;
 import zabra.tools.access.AccessText;
-import zabra.tools.access.KnownClients;
-import zabra.tools.access.RuleReview;
 import zabra.tools.access.Suggestion;
 import zabra.tools.access.UnusedSubtrees;
 import zabra.tools.text.Table;
@@ -31,8 +30,6 @@ import zabra.tools.text.Table;
  * part is missing.
  */
 record AccessViews(Report report, AccessLine line) {
-    static final String IN_FORCE = "the rules in force";
-
     private static final List<Need> EXPLAINED =
             List.of(
                     Need.STAT,
@@ -49,17 +46,7 @@ record AccessViews(Report report, AccessLine line) {
 
     int show(AccessSurvey survey) throws IOException, InterruptedException {
         AccessSurvey.Overview overview = survey.overview();
-        AccessReports.Texts rules = overview.rules();
-        List<String> warnings = new ArrayList<>();
-        if (!rules.enforced().isEmpty()) {
-            warnings.addAll(
-                    overview.revertsInMillis() >= 0
-                            ? review(rules.enforced(), IN_FORCE, survey)
-                            : warn(RuleReview.ofLines(rules.enforced(), IN_FORCE, survey)));
-        }
-        if (!rules.rehearsed().isEmpty() && !rules.rehearsed().equals(rules.enforced())) {
-            warnings.addAll(review(rules.rehearsed(), "the rehearsed rules", survey));
-        }
+        List<String> warnings = warn(RuleReview.of(overview, survey));
         report.result(
                 () -> JsonRecords.write(overview).put("warnings", warnings),
                 () ->

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.history.KeyOptions;
@@ -16,6 +17,7 @@ import zabra.cli.history.SessionIdConverter;
 import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Report;
+import zabra.peer.access.TypedPath;
 import zabra.protocol.Paths;
 import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.data.Ticker;
@@ -122,6 +124,8 @@ final class SearchOptions {
         if (znode != null && (summary || !paths.isEmpty())) {
             throw report.usage("--history shows one znode. Leave out --path and --summary");
         }
+        Stream.concat(paths.stream(), Stream.ofNullable(znode))
+                .forEach(path -> TypedPath.mistake(path).ifPresent(report::warn));
         Moment start = follow ? Moment.END : LogFilter.BEGINNING;
         LogFilter filter =
                 new LogFilter(

@@ -8,6 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import zabra.cli.history.PathConverter;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.server.run.ServerExit;
@@ -52,6 +53,7 @@ public final class SnapshotCommand extends Subcommand {
     @Option(
             names = "--summary",
             paramLabel = "PATH",
+            converter = PathConverter.class,
             description = "Print what is below this znode, instead of each znode.")
     private String summary;
 

@@ -2,18 +2,16 @@ package zabra.cli.history;
 
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
-import zabra.protocol.Paths;
+import zabra.peer.access.TypedPath;
 
 /** Reads the path of a znode. It may end with a slash, like that of a directory. */
 public final class PathConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-        // "//" stays invalid: it is what "/$EMPTY/" becomes in a script.
-        String path = text.replaceFirst("(?<=[^/])/\\z", "");
-        if (!Paths.isValid(path)) {
-            throw new TypeConversionException(
-                    "'" + text + "' is not the path of a znode, such as /app");
+        try {
+            return TypedPath.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
         }
-        return path;
     }
 }

@@ -11,7 +11,7 @@ import zabra.cli.client.ConnectionOptions;
 import zabra.cli.client.Connections;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonRecords;
-import zabra.protocol.Paths;
+import zabra.peer.access.TypedIdentity;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.load.LoadText;
 
@@ -47,24 +47,14 @@ abstract class AdminCommand extends Subcommand {
         }
     }
 
-    static final class ZnodePath implements ITypeConverter<String> {
-        @Override
-        public String convert(String text) {
-            if (!Paths.isValid(text)) {
-                throw new TypeConversionException("'" + text + "' is not the path of a znode");
-            }
-            return text;
-        }
-    }
-
     static final class IdentityName implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
-            if (text.indexOf(':') < 1) {
-                throw new TypeConversionException(
-                        "'" + text + "' is not an identity, such as sasl:bob");
+            try {
+                return TypedIdentity.parse(text).withoutSecret().toString();
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
             }
-            return text;
         }
     }
 }

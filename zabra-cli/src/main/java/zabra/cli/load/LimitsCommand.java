@@ -9,6 +9,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import zabra.admin.review.LimitReview;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Failure;
 import zabra.peer.tenant.LimitRule;
@@ -229,7 +230,7 @@ public final class LimitsCommand extends AdminCommand {
 
     private LimitRule rule() {
         try {
-            return LimitRule.of(name, fields);
+            return LimitReview.read(name, fields);
         } catch (IllegalArgumentException e) {
             throw report.usage("Invalid limit: " + e.getMessage(), e);
         }

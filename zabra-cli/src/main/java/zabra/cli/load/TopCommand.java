@@ -30,7 +30,7 @@ public final class TopCommand extends AdminCommand {
 
     @Override
     protected int run() throws IOException, InterruptedException {
-
+        shown.query().mistake().ifPresent(report::warn);
         boolean json = report.isJson();
         if (once || json || !TerminalWriter.isTerminal(1)) {
             return show(

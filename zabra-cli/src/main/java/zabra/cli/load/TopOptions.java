@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import zabra.admin.reports.LoadQuery;
 import zabra.admin.survey.EnsembleLoad;
 import zabra.admin.survey.Result;
+import zabra.cli.history.PathConverter;
 import zabra.protocol.Paths;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.load.LoadText;
@@ -49,7 +50,7 @@ final class TopOptions {
         @Option(
                 names = "--path",
                 paramLabel = "PATH",
-                converter = AdminCommand.ZnodePath.class,
+                converter = PathConverter.class,
                 description = "Only the load in this subtree.")
         String path;
     }
@@ -60,7 +61,7 @@ final class TopOptions {
         return EnsembleLoad.read(servers, query(), all || view == View.SUBTREES);
     }
 
-    private LoadQuery query() {
+    LoadQuery query() {
         if (filter.session != null) {
             return new LoadQuery(recent, LoadQuery.Filter.SESSION, filter.session);
         }

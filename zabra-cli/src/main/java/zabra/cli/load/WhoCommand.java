@@ -4,6 +4,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.admin.survey.Sessions;
+import zabra.cli.history.PathConverter;
 import zabra.tools.load.LoadText;
 
 /** {@code zabra who}. */
@@ -12,7 +13,7 @@ public final class WhoCommand extends AdminCommand {
     @Parameters(
             index = "0",
             paramLabel = "PATH",
-            converter = ZnodePath.class,
+            converter = PathConverter.class,
             description = "The znode.")
     private String path;
 

@@ -66,7 +66,7 @@ final class AclCommands {
 
     private static void set(Request request) throws ShellException, InterruptedException {
         String path = request.path(0);
-        List<Acl> acl = AclText.parse(request.word(1));
+        List<Acl> acl = AclText.parse(request.word(1), request.output());
         int version = request.arguments().number("v", ZabraClient.ANY_VERSION);
         request.output().fact("path", path);
         if (request.has("R")) {

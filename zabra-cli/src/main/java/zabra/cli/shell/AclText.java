@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import zabra.admin.export.AclLetters;
+import zabra.peer.access.TypedIdentity;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.tree.acl.IdentityMistakes;
 
 /** ACLs as people write them: {@code scheme:id:perms,…}. */
 final class AclText {
@@ -35,6 +37,22 @@ final class AclText {
         }
         if (list.isEmpty()) {
             throw new ShellException("Acl is not valid : null");
+        }
+        return list;
+    }
+
+    /** Reads a list, and warns a person of each entry that may match nobody. */
+    static List<Acl> parse(String text, Output output) throws ShellException {
+        List<Acl> list = parse(text);
+        // A script gets the output of zkCli.sh.
+        if (output.isAttended()) {
+            for (int i = 0; i < list.size(); i++) {
+                Id id = list.get(i).id();
+                String place = "Warning: entry " + (i + 1) + " of the ACL: ";
+                new TypedIdentity(id.scheme(), id.id())
+                        .mistakeInAcl(IdentityMistakes.ANY_HASH_BYTES)
+                        .ifPresent(mistake -> output.note(place + mistake));
+            }
         }
         return list;
     }

@@ -98,7 +98,9 @@ final class WriteCommands {
         int acl = request.has("f") ? 1 : 2;
         byte[] data = request.has("f") || request.arguments().count() > 1 ? data(request) : null;
         List<Acl> rights =
-                request.arguments().count() > acl ? AclText.parse(request.word(acl)) : Acl.OPEN;
+                request.arguments().count() > acl
+                        ? AclText.parse(request.word(acl), request.output())
+                        : Acl.OPEN;
         Created created = request.client().create(path, data, mode, rights).await();
         request.output().note("Created " + created.path());
         request.output().fact("created", created.path());

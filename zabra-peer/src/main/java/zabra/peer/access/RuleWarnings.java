@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import zabra.protocol.Id;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
@@ -17,10 +16,6 @@ public final class RuleWarnings {
     public interface Tree {
         boolean exists(String path) throws IOException, InterruptedException;
     }
-
-    private static final Pattern WILDCARD = Pattern.compile("[*?]|\\[.*]|\\{.*}|/\\.\\.\\.$");
-    private static final Pattern LIST = Pattern.compile("[,;:| ]/|[,;]");
-    private static final Pattern STRAY = Pattern.compile("[#\"'\\p{Pi}\\p{Pf}\\p{Cf}]|\\p{Z}$");
 
     private final List<String> protectedPaths;
     private final Optional<Tree> tree;
@@ -72,7 +67,7 @@ public final class RuleWarnings {
         if (path.equals(Paths.ROOT) || isInTree(path)) {
             return Optional.empty();
         }
-        return ofSpelling(path)
+        return TypedPath.mistake(path)
                 .or(() ->
                         tree.map(_ ->
                                 Words.quote(path)
@@ -82,7 +77,7 @@ public final class RuleWarnings {
 
     private Optional<String> ofGrant(String path, boolean subtree)
             throws IOException, InterruptedException {
-        Optional<String> spelling = ofSpelling(path);
+        Optional<String> spelling = TypedPath.mistake(path);
         if (spelling.isPresent() && !isInTree(path)) {
             return spelling;
         }
@@ -99,20 +94,5 @@ public final class RuleWarnings {
 
     private boolean isInTree(String path) throws IOException, InterruptedException {
         return tree.isPresent() && tree.get().exists(path);
-    }
-
-    private static Optional<String> ofSpelling(String path) {
-        String one = Words.quote(path) + " is read as one path";
-        if (WILDCARD.matcher(path).find()) {
-            return Optional.of(
-                    one
-                            + ", because rules have no wildcards or variables. Write a line for"
-                            + " each path");
-        } else if (LIST.matcher(path).find()) {
-            return Optional.of(one + ", not as a list. Write a line for each path");
-        }
-        return STRAY.matcher(path).find()
-                ? Optional.of(one + ", including its quote, # or invisible character")
-                : Optional.empty();
     }
 }

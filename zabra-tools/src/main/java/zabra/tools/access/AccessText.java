@@ -6,7 +6,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import zabra.admin.reports.AccessReports.Gap;
 import zabra.admin.survey.AccessSurvey;
 import zabra.peer.access.Refusals;
@@ -17,7 +16,6 @@ import zabra.tools.text.Table;
 /** The output of {@code zabra access} for people. */
 public final class AccessText {
     private static final int ROWS_MAX = 100;
-    private static final int NAMES_MAX = 12;
     private static final Dates TIME =
             new Dates(
                     DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")
@@ -44,13 +42,6 @@ public final class AccessText {
                         ? ""
                         : "" + parts[first + 1] + "dhms".charAt(first + 1);
         return "" + parts[first] + "dhms".charAt(first) + rest;
-    }
-
-    /** The first names, and the number of the others. */
-    static String list(Stream<String> names) {
-        List<String> all = names.distinct().toList();
-        return String.join(", ", all.subList(0, Math.min(all.size(), NAMES_MAX)))
-                + (all.size() > NAMES_MAX ? " and " + (all.size() - NAMES_MAX) + " more" : "");
     }
 
     /** The first warnings, and the number of the others. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.review.NameList;
 import zabra.peer.access.Rules;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
@@ -76,9 +77,9 @@ final class BlockWarnings {
                     "Possible standby of "
                             + block.heading()
                             + ": "
-                            + AccessText.list(standbys.stream().map(each -> each.user().identity()))
+                            + NameList.of(standbys.stream().map(each -> each.user().identity()))
                             + ", which looks at "
-                            + AccessText.list(standbys.stream().map(Standby::watched))
+                            + NameList.of(standbys.stream().map(Standby::watched))
                             + ". "
                             + result);
         }
@@ -94,7 +95,7 @@ final class BlockWarnings {
             warnings.add(
                     block.heading()
                             + " gets znodes that it has not used. Check that they are its own: "
-                            + AccessText.list(unused.stream())
+                            + NameList.of(unused.stream())
                             + ".");
         }
     }
@@ -118,7 +119,7 @@ final class BlockWarnings {
             warnings.add(
                     block.heading()
                             + " also covers subtrees of other blocks: "
-                            + AccessText.list(covered.stream())
+                            + NameList.of(covered.stream())
                             + ".");
         }
     }
@@ -136,7 +137,7 @@ final class BlockWarnings {
                     "Only some clients of "
                             + block.heading()
                             + " are also in "
-                            + AccessText.list(more.stream())
+                            + NameList.of(more.stream())
                             + ". If these blocks are one application, join them, or a failover is"
                             + " refused.");
         }
@@ -175,7 +176,7 @@ final class BlockWarnings {
                                     + " or new work FAILS if it needs "
                                     + (unused.isEmpty()
                                             ? ""
-                                            : AccessText.list(unused.stream()) + " or ")
+                                            : NameList.of(unused.stream()) + " or ")
                                     + "a new znode outside its subtrees.");
                     (parent.equals(Paths.ROOT) ? unused : freeAncestors(parent, block))
                             .forEach(path ->
@@ -219,7 +220,7 @@ final class BlockWarnings {
             warnings.add(
                     block.heading()
                             + " has only read "
-                            + AccessText.list(read.stream())
+                            + NameList.of(read.stream())
                             + ", so it cannot change anything there.");
         }
         if (block.others.stream()

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import zabra.admin.review.KnownClients;
+import zabra.admin.review.NameList;
 import zabra.peer.access.ClientKey;
 import zabra.peer.access.Network;
 import zabra.peer.access.UseRecord;
@@ -107,7 +109,7 @@ final class ClientLineWarnings {
         addresses.forEach((blocks, shared) ->
                 warnings.add(
                         "Several applications may share "
-                                + AccessText.list(shared.stream())
+                                + NameList.of(shared.stream())
                                 + ", as behind a proxy. Every program there gets "
                                 + headings(blocks)
                                 + "."));
@@ -146,6 +148,6 @@ final class ClientLineWarnings {
     }
 
     private static String headings(Collection<Block> blocks) {
-        return AccessText.list(blocks.stream().map(Block::heading));
+        return NameList.of(blocks.stream().map(Block::heading));
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import zabra.admin.reports.AccessReports;
+import zabra.admin.review.ZnodeTree;
 import zabra.peer.access.Need;
 import zabra.peer.access.UseRecord;
 import zabra.protocol.Paths;

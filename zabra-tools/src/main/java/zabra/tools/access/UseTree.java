@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.admin.reports.AccessReports;
+import zabra.admin.review.ZnodeTree;
 import zabra.peer.access.Need;
 import zabra.peer.access.UseRecord;
 import zabra.protocol.Acl;

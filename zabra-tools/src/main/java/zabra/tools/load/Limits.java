@@ -27,7 +27,6 @@ import zabra.tools.connect.AdminClient;
 public record Limits(AdminClient servers) {
     private static final Call<Reports.Limits> REPORT = Operations.LIMITS.call();
     private static final int ATTEMPTS_MAX = 20;
-    private static final List<String> SCHEMES = List.of("digest", "ip", "san", "sasl", "x509");
 
     /** One row for each limit on each server. */
     public Result<EnsembleLoad.Limits> list() throws IOException, InterruptedException {
@@ -35,21 +34,10 @@ public record Limits(AdminClient servers) {
         return Result.of(answers, EnsembleLoad.limits(answers));
     }
 
-    /** Returns the new {@link #list}, with a warning if the limit seems to be mistyped. */
+    /** Returns the new {@link #list}. */
     public Result<EnsembleLoad.Limits> set(LimitRule rule)
             throws IOException, InterruptedException {
-        Result<EnsembleLoad.Limits> result = change(text -> LimitText.with(text, rule));
-        List<String> problems = new ArrayList<>(result.report().problems());
-        if (rule.path() != null && rule.path().contains("*")) {
-            problems.add("* is no wildcard in " + rule.path() + ". A path covers its subtree");
-        }
-        if (rule.identity() != null && !SCHEMES.contains(rule.identity().split(":", 2)[0])) {
-            problems.add("the scheme of " + rule.identity() + " is none of " + SCHEMES);
-        }
-        return new Result<>(
-                result.complete(),
-                result.servers(),
-                new EnsembleLoad.Limits(result.report().limits(), problems));
+        return change(text -> LimitText.with(text, rule));
     }
 
     /** Returns the new {@link #list}. */

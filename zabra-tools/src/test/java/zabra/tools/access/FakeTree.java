@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import zabra.admin.reports.AccessReports.Child;
 import zabra.admin.reports.AccessReports.Children;
 import zabra.admin.reports.AccessReports.Details;
+import zabra.admin.review.ZnodeTree;
 import zabra.protocol.Paths;
 
 /** The znodes of a test. */

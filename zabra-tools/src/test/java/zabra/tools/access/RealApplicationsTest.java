@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.admin.reports.AccessReports;
+import zabra.admin.review.KnownClients;
 import zabra.peer.access.Need;
 import zabra.peer.access.RuleText;
 import zabra.peer.access.Rules;

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import zabra.admin.reports.AccessReports;
+import zabra.admin.review.KnownClients;
+import zabra.admin.review.RuleReview;
 import zabra.peer.access.Need;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.RuleText;

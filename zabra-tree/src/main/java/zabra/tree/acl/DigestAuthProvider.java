@@ -63,6 +63,11 @@ public final class DigestAuthProvider implements AuthProvider {
         return user(userAndPassword) + ":" + Base64.getEncoder().encodeToString(hash);
     }
 
+    /** The length of a hash. */
+    public int hashBytes() {
+        return hasher(algorithm).getDigestLength();
+    }
+
     private static MessageDigest hasher(String algorithm) {
         try {
             return MessageDigest.getInstance(algorithm);

@@ -43,6 +43,13 @@ public final class IdentityMistakes {
         };
     }
 
+    /** The same for an identity as {@code whoami} shows it: a digest identity has no hash. */
+    public static Optional<String> ofLogin(Id id, UnaryOperator<String> spelling) {
+        return id.scheme().equals(DigestAuthProvider.SCHEME)
+                ? ofText(id.id()).or(() -> ofName(id.id(), spelling))
+                : find(id, ANY_HASH_BYTES, spelling);
+    }
+
     private static boolean has(String text, String regex) {
         return Pattern.compile(regex).matcher(text).find();
     }
@@ -84,7 +91,8 @@ public final class IdentityMistakes {
                 : Optional.empty();
     }
 
-    private static Optional<String> ofHash(String name, Set<Integer> hashBytes) {
+    /** Says why the text after the user's name is no hash of one of these lengths. */
+    public static Optional<String> ofHash(String name, Set<Integer> hashBytes) {
         return isHash(name.substring(name.indexOf(':') + 1), hashBytes)
                 ? Optional.empty()
                 : Optional.of(

@@ -92,7 +92,9 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
                 (query, _) -> LoadReport.of(peer.accounting(), query, clock.monotonicMillis()));
         dispatcher.bind(
                 Operations.EVENTS, (_, _) -> ReportJson.events(peer.accounting(), timeline));
-        dispatcher.bind(Operations.LIMITS, (_, _) -> ReportJson.limits(peer.limits().current()));
+        dispatcher.bind(
+                Operations.LIMITS,
+                (_, _) -> ReportJson.limits(peer.limits().current(), tree::mayHave));
         bindWithTree(Operations.SUBTREES, (_, _) -> tree.subtrees());
         bindWithTree(Operations.ZNODE, (path, _) -> tree.znode(path));
         dispatcher.bind(

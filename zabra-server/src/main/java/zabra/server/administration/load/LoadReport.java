@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import zabra.admin.reports.LoadQuery;
 import zabra.admin.reports.Reports;
 import zabra.admin.reports.SessionQuery;
+import zabra.peer.access.TypedIdentity;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.Sample;
 import zabra.peer.load.SampleWindow;
@@ -109,7 +110,10 @@ public record LoadReport(List<Sample> samples, double seconds) {
                 long id = SessionQuery.id(query.value());
                 yield sample -> sample.client().sessionId() == id;
             }
-            case IDENTITY -> sample -> sample.client().identities().contains(query.value());
+            case IDENTITY -> {
+                TypedIdentity identity = TypedIdentity.stored(query.value());
+                yield sample -> sample.client().identities().stream().anyMatch(identity::covers);
+            }
             case PATH -> sample -> Paths.isIn(sample.path(), query.value());
         };
     }

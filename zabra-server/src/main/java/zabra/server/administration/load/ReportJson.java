@@ -4,8 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import zabra.admin.reports.Reports;
+import zabra.admin.review.LimitReview;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.EndedSessions;
 import zabra.peer.load.SlowRequest;
@@ -52,12 +54,16 @@ public final class ReportJson {
                 client, ended.time(), name(ended.reason()), ended.detail(), ended.lastConnected());
     }
 
-    public static Reports.Limits limits(TenantLimits.Version version) {
-        List<Reports.Limit> limits = version.limits().stream().map(ReportJson::limit).toList();
+    /**
+     * @param exists whether the tree has a znode
+     */
+    public static Reports.Limits limits(TenantLimits.Version version, Predicate<String> exists) {
+        List<Reports.Limit> limits =
+                version.limits().stream().map(limit -> limit(limit, exists)).toList();
         return new Reports.Limits(version.znodeVersion(), version.problems(), limits);
     }
 
-    private static Reports.Limit limit(ActiveLimit limit) {
+    private static Reports.Limit limit(ActiveLimit limit, Predicate<String> exists) {
         LimitRule rule = limit.rule();
         Map<String, Number> max = new LinkedHashMap<>();
         Map<String, Number> used = new LinkedHashMap<>();
@@ -79,6 +85,7 @@ public final class ReportJson {
                 rule.mode(),
                 max,
                 used,
-                exceeded);
+                exceeded,
+                LimitReview.warning(rule, exists));
     }
 }

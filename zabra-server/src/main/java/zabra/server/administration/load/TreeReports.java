@@ -57,6 +57,11 @@ public record TreeReports(Peer peer, SessionControl sessions) {
                 .toList();
     }
 
+    /** Whether the znode exists. A server that is loading its tree cannot deny that. */
+    public boolean mayHave(String path) {
+        return peer.readTree(tree -> tree.isUnloaded() || tree.find(path, new ZnodeView()));
+    }
+
     public Reports.Znode znode(String path) {
         ZnodeView view = new ZnodeView();
         Stat stat = peer.readTree(tree -> tree.find(path, view) ? view.stat() : null);

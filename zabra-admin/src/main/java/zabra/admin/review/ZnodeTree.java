@@ -1,4 +1,4 @@
-package zabra.tools.access;
+package zabra.admin.review;
 
 import java.io.IOException;
 import zabra.admin.reports.AccessReports;

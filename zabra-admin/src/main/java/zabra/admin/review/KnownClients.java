@@ -1,4 +1,4 @@
-package zabra.tools.access;
+package zabra.admin.review;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public record KnownClients(List<Client> recorded, List<Client> connected, List<C
                 survey.refused().rows().stream().map(KnownClients::client).toList());
     }
 
-    static Client client(Refusals.Row row) {
+    public static Client client(Refusals.Row row) {
         ClientKey key = ClientKey.parse(row.client());
         int needs =
                 row.action().equals(Refusals.EVENT)
@@ -53,7 +53,7 @@ public record KnownClients(List<Client> recorded, List<Client> connected, List<C
         return Stream.concat(recorded.stream(), refused.stream()).toList();
     }
 
-    List<Client> all() {
+    public List<Client> all() {
         return Stream.of(recorded, connected, refused).flatMap(List::stream).toList();
     }
 
@@ -96,7 +96,7 @@ public record KnownClients(List<Client> recorded, List<Client> connected, List<C
     }
 
     /** The needs of a use that the blocks may not cover. */
-    static Use refusedPart(Rules rules, int[] blocks, Use use) {
+    public static Use refusedPart(Rules rules, int[] blocks, Use use) {
         int here = 0;
         int below = 0;
         for (Need need : Need.in(use.needs())) {

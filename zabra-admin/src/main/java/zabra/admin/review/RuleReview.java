@@ -1,4 +1,4 @@
-package zabra.tools.access;
+package zabra.admin.review;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,6 +24,9 @@ import zabra.protocol.Printable;
 
 /** Says who would lose access under given rules, and which subtrees nobody could use. */
 public final class RuleReview {
+    /** Names the enforced rules in a warning. */
+    public static final String IN_FORCE = "the rules in force";
+
     /** More closed children without children share one warning, so that they hide no other. */
     private static final int LISTED_LEAVES_MAX = 10;
 
@@ -54,8 +57,25 @@ public final class RuleReview {
         return warnings;
     }
 
+    /** The warnings about the stored rules. Of confirmed rules, it reviews only the lines. */
+    public static List<String> of(AccessSurvey.Overview overview, AccessSurvey survey)
+            throws InterruptedException {
+        AccessReports.Texts rules = overview.rules();
+        List<String> warnings = new ArrayList<>();
+        if (!rules.enforced().isEmpty()) {
+            warnings.addAll(
+                    overview.revertsInMillis() >= 0
+                            ? of(rules.enforced(), IN_FORCE, survey)
+                            : ofLines(rules.enforced(), IN_FORCE, survey));
+        }
+        if (!rules.rehearsed().isEmpty() && !rules.rehearsed().equals(rules.enforced())) {
+            warnings.addAll(of(rules.rehearsed(), "the rehearsed rules", survey));
+        }
+        return warnings;
+    }
+
     /** Names only the lines that seem to be mistyped. */
-    public static List<String> ofLines(String rules, String source, AccessSurvey survey)
+    private static List<String> ofLines(String rules, String source, AccessSurvey survey)
             throws InterruptedException {
         List<String> warnings = new ArrayList<>();
         RuleWarnings.Tree tree =
@@ -97,7 +117,8 @@ public final class RuleReview {
     }
 
     /** Returns one printable line for each finding. */
-    static List<String> of(Rules rules, KnownClients clients, ZnodeTree tree) throws IOException {
+    public static List<String> of(Rules rules, KnownClients clients, ZnodeTree tree)
+            throws IOException {
         RuleReview review = new RuleReview(rules, tree);
 
         review.findRefusals(clients.refused(), " was refused, and these rules also refuse it: ");
@@ -130,7 +151,7 @@ public final class RuleReview {
                 warnings.add(
                         client
                                 + verdict
-                                + AccessText.list(
+                                + NameList.of(
                                         paths.entrySet().stream()
                                                 .map(each ->
                                                         RuleText.words(each.getValue())
@@ -151,7 +172,7 @@ public final class RuleReview {
                         warnings.add(
                                 name
                                         + " is connected, but no block names it. It cannot use "
-                                        + AccessText.list(
+                                        + NameList.of(
                                                 rules.protectedPaths().stream()
                                                         .map(path ->
                                                                 path.equals(Paths.ROOT)
@@ -171,7 +192,7 @@ public final class RuleReview {
         List<String> leaves = new ArrayList<>();
         for (AccessReports.Child child : children.children()) {
             String path = Paths.child(parent, child.name());
-            if (UseTree.isSystem(path)) {
+            if (path.equals("/zookeeper")) {
                 continue;
             }
             if (rules.allows(all, path, Need.STAT)) {
@@ -186,11 +207,7 @@ public final class RuleReview {
         }
         if (leaves.size() > LISTED_LEAVES_MAX) {
             warnClosed(
-                    leaves.size()
-                            + " children of "
-                            + parent
-                            + ": "
-                            + AccessText.list(leaves.stream()));
+                    leaves.size() + " children of " + parent + ": " + NameList.of(leaves.stream()));
         } else {
             leaves.forEach(path -> warnClosed(path + " (1 znode)"));
         }
