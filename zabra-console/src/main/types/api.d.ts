@@ -3,7 +3,14 @@
 type Children = import("preact").ComponentChildren;
 type Tone = "good" | "warn" | "bad" | "plain";
 type Identity = { scheme: string; id: string };
-type User = { admitted: boolean; administrator: boolean; loggedIn: boolean; schemes: string[]; identities: Identity[] };
+type User = {
+  admitted: boolean;
+  administrator: boolean;
+  unchecked: boolean;
+  loggedIn: boolean;
+  schemes: string[];
+  identities: Identity[];
+};
 type Mode = "leader" | "follower" | "observer" | "standalone" | "read-only" | "looking" | "silent" | "unknown";
 type Server = {
   id: number;
@@ -71,7 +78,9 @@ type Stat = {
   bytes: number;
   children: number;
 };
-type Znode = { path: string; data: string | null; stat: Stat; descendants: number; acl: AclEntry[] };
+type TypedAclEntry = { identity: string; perms: number };
+type ZnodeAcl = { path: string; stat: Stat; acl: AclEntry[] };
+type Znode = ZnodeAcl & { data: string | null; descendants: number };
 type ChildRow = { name: string; children?: number; bytes?: number; ephemeral?: boolean };
 type ExportPiece = { data: string; znodes: number; instant: boolean; ticket: string | null };
 type ChildPage = { rows: ChildRow[]; matches: number; before: number; complete: boolean; unreadable: number };
@@ -79,6 +88,7 @@ type ChildPage = { rows: ChildRow[]; matches: number; before: number; complete: 
 type ClientInfo = { session: string; address: string; identities: string[]; server: number | null; limitedBy?: string };
 type Rate = { requests: number; writes: number; bytes: number; error: number };
 type LoadReport = Merged & {
+  warning?: string;
   seconds: number;
   total: Rate;
   clients: (ClientInfo & Rate & { path: string; operation: string })[];
@@ -127,6 +137,7 @@ type Limit = {
   max: Amounts;
   used: Amounts;
   exceeded: Amounts;
+  warning?: string;
 };
 type LimitReport = Merged & { version: number; problems: string[]; limits: Limit[] };
 
@@ -136,6 +147,7 @@ type AccessRefusals = {
 };
 type AccessReport = {
   problems: string[];
+  warnings: string[];
   watchedSince: number;
   enforced: string;
   rehearsed: string;
@@ -158,18 +170,23 @@ type Calls = {
   children: [{ path: string; filter: string; after: string; deep: boolean; around?: string }, ChildPage];
   export: [{ path: string }, ExportPiece];
   "export-next": [{ ticket: string }, ExportPiece];
+  "export-end": [{ ticket: string }, object];
+  acl: [{ path: string }, ZnodeAcl];
   get: [{ path: string }, Znode];
   create: [{ path: string; data: string | null; sequential: boolean; acl: AclEntry[] }, { path: string }];
   set: [{ path: string; data: string | null; mzxid: string }, object];
-  delete: [{ path: string; mzxid: string }, object];
-  "delete-below": [{ path: string; mzxid: string; expected: number }, { deleted: number }];
-  "set-acl": [{ path: string; acl: AclEntry[]; czxid: string; aversion: number; giveUpAccess: boolean }, object];
+  delete: [{ path: string; mzxid?: string }, object];
+  "delete-below": [{ path: string; mzxid: string; expected: number; continued?: true }, { deleted: number }];
+  "set-acl": [
+    { path: string; acl: (AclEntry | TypedAclEntry)[]; czxid: string; aversion: number; confirmed: boolean },
+    object,
+  ];
   download: [{ path: string; mzxid: string; offset: number }, { data: string }];
   "session-list": [
     { after: string; limited: boolean; text: string },
     Merged & { sessions: SessionRow[]; next: string | null },
   ];
-  load: [{ of: string }, LoadReport];
+  load: [{ of: string; session?: string; identity?: string; path?: string }, LoadReport];
   subtrees: [{ of: "" }, SubtreeReport];
   events: [{ of: "" }, EventReport];
   znode: [{ of: string }, ZnodeReport];

@@ -8,11 +8,11 @@ import { createServer, request } from "node:http";
 import { after, afterEach, beforeEach, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { connect } from "./client.js";
-import { startBrowser, startEnsemble } from "./ensemble.js";
+import { startBrowser, startEnsemble, zabra } from "./ensemble.js";
 
 const [{ follower, other, leader, stop }, browser] = await Promise.all([startEnsemble(), startBrowser()]);
 const client = await connect(follower.port);
-const page = await browser.newPage();
+const page = await (await browser.newContext()).newPage();
 const NO_NODE = /error -101/;
 
 /** @type {string[]} */
@@ -77,6 +77,24 @@ test("browses and searches by keyboard, and a link shows the same again", async 
   await see("7b 22 6e 22 3a 32 34 39 7d");
   await open("tree?find=1007&deep=1");
   await see("a/job-1007");
+});
+
+test("keeps each character that is typed while the search reaches the URL", async () => {
+  await open("overview");
+  await see("The last five minutes");
+  await page.keyboard.press("/");
+  await page.locator("#search:focus").waitFor();
+  await page.keyboard.type("job-1", { delay: 310 });
+  await page.waitForURL(/find=job-1$/);
+  // A key at the worst moment: the URL has changed, and the page has not heard of that yet.
+  await page.evaluate(() => {
+    const type = () => document.execCommand("insertText", false, "8");
+    addEventListener("popstate", type, { once: true });
+  });
+  await page.keyboard.type("0");
+  await page.waitForURL(/find=job-108$/);
+  assert.equal(await page.locator("#search").inputValue(), "job-108");
+  await open("tree");
 });
 
 test("creates, edits and deletes a znode", async () => {
@@ -153,6 +171,12 @@ test("shows gzipped data as text, and says if that is only a part", async () => 
     ["small", small, '"id": "<b>table"', "the 17 B of the unpacked"],
     ["huge", gzipSync("€uro and cent\n\n".repeat(500_000)), "€uro", /first 1(\.0)? MiB of the unpacked/],
     ["long", gzipSync(numbers.join("\n")), numbers[0], /first .* KiB of the unpacked/],
+    [
+      "members",
+      Buffer.concat([gzipSync("one "), gzipSync("& "), gzipSync("two")]),
+      "one & two",
+      "the 9 B of the unpacked",
+    ],
     ["damaged", small.subarray(0, -4), "1f 8b 08", "cannot be unpacked"],
   ])) {
     await client.create(`/gzip-${name}`, data);
@@ -224,8 +248,12 @@ test("the ACL editor refuses a password, and asks before the user loses access",
   await assert.rejects(client.set("/guarded", ""), /error -102/);
   await page.getByText("write", { exact: true }).waitFor({ state: "detached" });
   await click("Edit ACL");
-  await input("Identity").fill("digest:bob:secret");
-  await click("Save");
+  for (const password of ["secret", "Xk29fLq0Zp7Vb3Nw8Rt5Yc1Hs6Jd4MgA"]) {
+    await input("Identity").fill(`digest:bob:${password}`);
+    const [answer] = await Promise.all([page.waitForResponse("**/set-acl"), click("Save")]);
+    assert.match(await answer.text(), /needs the hash/);
+    await page.locator('dialog [aria-disabled="true"]').waitFor({ state: "detached" });
+  }
   await see("needs the hash");
   await input("Identity").fill("ip:192.0.2.1");
   await click("Save");
@@ -233,6 +261,42 @@ test("the ACL editor refuses a password, and asks before the user loses access",
   await client.get("/guarded");
   await submit("Save and lose access");
   await assert.rejects(client.get("/guarded"), /error -102/);
+});
+
+test("an ACL keeps its entries after a conflict, and an unreadable znode can be repaired or deleted", async () => {
+  const ADMIN = 16;
+  await client.create("/repair", "repaired data");
+  await client.allow("/repair", ADMIN);
+  await open("tree?path=/repair");
+  await see("No permission");
+  await click("Edit ACL");
+  await page.getByRole("dialog").getByLabel("read").check();
+  await client.allow("/repair", ADMIN + 2);
+  await click("Save");
+  await see("Now on the server");
+  await submit("Overwrite the ACL");
+  await see("repaired data");
+  await client.allow("/repair", 0);
+  await see("No permission");
+  await click("Delete");
+  await submit("Delete");
+  await assert.rejects(client.get("/repair"), NO_NODE);
+});
+
+test("a draft outlasts Escape and Back", async () => {
+  await client.create("/a  b", "two spaces");
+  await open("access");
+  await open("tree?path=/a++b");
+  await see("two spaces");
+  assert.match(await page.locator("h1").innerText(), /a {2}b/);
+  await click("Edit");
+  await input("Data").fill("my draft");
+  await page.keyboard.press("Escape");
+  await see("Your entries are not saved");
+  await page.goBack();
+  await see("Nothing is recorded");
+  await submit("Save");
+  assert.equal(String(await client.get("/a  b")), "my draft");
 });
 
 test("a login holds behind a proxy with a prefix, large cookies and all servers in turn", async (context) => {
@@ -290,10 +354,12 @@ test("a delete spares a znode that was created again", async () => {
   await client.create("/lock", "new owner");
   await click("Delete");
   await see("Another client has changed this znode");
-  await submit("Cancel");
+  assert.equal(String(await client.get("/lock")), "new owner");
+  await submit("Delete");
+  await assert.rejects(client.get("/lock"), NO_NODE);
 });
 
-test("an ACL refuses until the user logs in, and again after the logout", async () => {
+test("an ACL refuses until the user logs in, and a logout clears all tabs also if the server hangs", async () => {
   await client.create("/private", "the secret", { only: "app:pässword" });
   await open("tree?path=/private");
   await see("The ACL does not allow this");
@@ -302,7 +368,18 @@ test("an ACL refuses until the user logs in, and again after the logout", async 
   await input("Password").fill("pässword");
   await click("Log in");
   await see("the secret");
+  await click("Password not checked");
+  await see("Digest accepts any password. If you lack");
+  await page.keyboard.press("Escape");
+  // A tab that the page opens gets a copy of the login, as a duplicate does.
+  const [copy] = await Promise.all([page.waitForEvent("popup"), page.evaluate(() => void window.open(location.href))]);
+  await copy.getByText("the secret").waitFor();
+  await page.context().route("**/*", () => {});
   await click("Log out");
+  for (const tab of [page, copy]) await tab.getByText("the secret").waitFor({ state: "detached" });
+  await page.context().unrouteAll({ behavior: "ignoreErrors" });
+  await copy.close();
+  await page.reload();
   await see("The ACL does not allow this");
 });
 
@@ -387,8 +464,13 @@ test("leads from a busy client of another server to its path, to a limit, and to
   await see("slowed by flood");
   await follow("Limits");
   await click("Remove");
+  await zabra("limit", "set", "flood", "--path", "/none", "--requests", "7", follower.config);
+  await click("Remove");
+  await see("It is now: path /none, 7 requests/s");
+  await see("May match nobody");
   await submit("Remove");
   await see("There are no limits");
+  await page.locator("#new-limit:focus").waitFor();
   clearInterval(flood);
   await open(`load?session=${busy.session}`);
   await click("Expire");
@@ -460,11 +542,38 @@ test("no yes and no ok stays without a connection", async () => {
   await see("May stop now", `Server ${other.id}`);
 });
 
+/** @type {Record<string, string>} */
+const STOPS = { yes: "May stop now", no: "Must not stop now", unknown: "Unknown whether it may stop" };
+
+/**
+ * Waits until the overview and `zabra status` both have this title and these answers, and the same addresses.
+ * @param {string} title
+ * @param {string[]} mayStop of the follower, the other follower and the first leader
+ */
+async function seeAsInStatus(title, ...mayStop) {
+  const members = [follower, other, leader];
+  await page.getByRole("heading", { name: title, exact: true }).waitFor();
+  for (const [index, { id, port }] of members.entries()) {
+    await see(new RegExp(`^${STOPS[mayStop[index]]}$`), `Server ${id}`);
+    await see(`:${port}`, `Server ${id}`);
+  }
+  const expected = [title, ...members.map(({ port }, index) => `${port} ${mayStop[index]}`)];
+  let told;
+  // On a busy machine, an answer may be late.
+  for (let attempt = 0; attempt < 10 && String(told) !== String(expected); attempt++) {
+    /** @type {OverviewReport} */
+    const status = await zabra("status", follower.config);
+    const rows = members.map(({ id }) => status.servers.find((each) => String(each.id) === id));
+    told = [status.title, ...rows.map((row) => `${row?.address.split(":").at(-1)} ${row?.mayStop}`)];
+  }
+  assert.deepEqual(told, expected);
+}
+
 test("follows a killed leader, a lost quorum and the end of its own server", async () => {
   await open("overview");
-  await see("Healthy");
+  await seeAsInStatus("Healthy", "yes", "yes", "yes");
   leader.kill();
-  await see("At risk");
+  await seeAsInStatus("At risk", "no", "no", "yes");
   await see("No answer", `Server ${leader.id}`);
   await see(new RegExp(`Server [${follower.id}${other.id}] leads`));
   await see(new RegExp(`Server [${follower.id}${other.id}] leads epoch`), "Timeline");
@@ -478,6 +587,7 @@ test("follows a killed leader, a lost quorum and the end of its own server", asy
   other.kill();
   await follow("Overview");
   await see(/Servers . and . do not answer/);
+  await seeAsInStatus("No quorum", "yes", "yes", "yes");
   await follow("Tree");
   await see("No quorum");
   follower.kill();

@@ -6,7 +6,7 @@ import { createConnection } from "node:net";
 
 /** @typedef {number | boolean | string | Buffer} Field */
 
-const OP = { create: 1, delete: 2, getData: 4, setData: 5, ping: 11, auth: 100, close: -11 };
+const OP = { create: 1, delete: 2, getData: 4, setData: 5, setAcl: 7, ping: 11, auth: 100, close: -11 };
 
 /** @param {Field} field @returns {Buffer} */
 function encode(field) {
@@ -71,6 +71,8 @@ export async function connect(port, login) {
       ),
     /** @param {string} path @param {string} data */
     set: (path, data) => request(OP.setData, path, data, -1),
+    /** @param {string} path @param {number} perms of everybody */
+    allow: (path, perms) => request(OP.setAcl, path, 1, perms, "world", "anyone", -1),
     /** @param {string} path */
     delete: (path) => request(OP.delete, path, -1),
     close: () => request(OP.close),

@@ -1,6 +1,6 @@
 // Starts `zabra dev` and Chromium. ZABRA and CHROMIUM can name other programs than the usual ones.
 
-import { execSync, spawn } from "node:child_process";
+import { execFile, execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
@@ -32,11 +32,19 @@ export async function startEnsemble() {
     mode,
     port: Number(port),
     url: String(links[id]),
+    config: `${/The data is in (\S+)/.exec(banner)?.[1]}/server-${id}/zoo.cfg`,
     kill: (signal = "SIGKILL") => process.kill(Number(pid), signal),
   }));
   const [follower, other, leader] = servers.toSorted((one, next) => one.mode.localeCompare(next.mode));
   return { follower, other, leader, stop: () => dev.kill() && exited };
 }
+
+/**
+ * Runs a command, and returns its JSON. The exit code of a status is no failure.
+ * @param {string[]} words
+ */
+export const zabra = (...words) =>
+  new Promise((resolve) => execFile(ZABRA, [...words, "--json"], (_, out) => resolve(out))).then(JSON.parse);
 
 export function startBrowser() {
   const executablePath = process.env.CHROMIUM ?? execSync("command -v chromium").toString().trim();

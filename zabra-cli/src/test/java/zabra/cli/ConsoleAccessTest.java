@@ -24,6 +24,7 @@ import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,8 @@ class ConsoleAccessTest {
                     "download",
                     "export",
                     "export-next",
+                    "export-end",
+                    "acl",
                     "capacity",
                     "session-list",
                     "children",
@@ -283,12 +286,33 @@ class ConsoleAccessTest {
     }
 
     @Test
-    void cutsLargeDataAndReconnectsAfterARefusedFrame() throws Exception {
-        ConsoleCaller page = start(WRITE, "jute.maxbuffer=320000");
-        assertThat(page.create("/larger", "AAAA".repeat(120_000), "world", "anyone"))
-                .contains("CONNECTIONLOSS");
-        page.create("/large", "AAAA".repeat(100_000), "world", "anyone");
+    void cutsLargeDataAndSavesOnlyWhatItCanEditAgain() throws Exception {
+        ConsoleCaller page = start(WRITE);
+        shell("create", "/large", "x".repeat(300_000));
         assertThat(page.get("/large")).contains("'bytes':300000").hasSizeLessThan(360_000);
+        String request =
+                "{'path':'/large','mzxid':'%s','data':'%s'}"
+                        .formatted(mzxid(page, "/large"), "AAAA".repeat(100_000));
+        assertThat(page.call("set", request)).contains("at most 256 KiB");
+    }
+
+    private void shell(String... words) {
+        List<String> line =
+                new ArrayList<>(List.of("shell", "-s", "127.0.0.1:" + server.clientPort()));
+        line.addAll(List.of(words));
+        assertThat(Run.of(line.toArray(String[]::new)).code()).isZero();
+    }
+
+    private static String mzxid(ConsoleCaller page, String path) throws IOException {
+        return page.get(path).replaceFirst(".*'mzxid':'(\\w+)'.*", "$1");
+    }
+
+    @Test
+    void reconnectsAfterARefusedFrame() throws Exception {
+        ConsoleCaller page = start(WRITE, "jute.maxbuffer=200000");
+        assertThat(page.create("/larger", "AAAA".repeat(80_000), "world", "anyone"))
+                .contains("CONNECTIONLOSS");
+        assertThat(page.get("/")).contains("czxid");
         assertThat(page.call("overview", "{}")).contains("'sessions':1,");
     }
 
@@ -373,12 +397,76 @@ class ConsoleAccessTest {
                 "world:anyone:r");
         String mzxid = page.get("/a").replaceFirst(".*'mzxid':'(\\w+)'.*", "$1");
         assertThat(page.call("delete-below", "{'path':'/a','expected':2,'mzxid':'" + mzxid + "'}"))
-                .contains("NOAUTH", "stopped at /a/kept/child");
+                .contains("NOAUTH", "may not delete /a/kept/child");
         assertThat(page.call("delete-below", "{'path':'/a/kept/child','expected':0,'mzxid':'0x0'}"))
                 .contains("NOAUTH");
         assertThat(page.call("delete-below", "{'path':'/','expected':99,'mzxid':'0x0'}"))
                 .contains("INVALID");
         assertThat(page.get("/a")).contains("'descendants':2");
+    }
+
+    @Test
+    void onlyAPasswordThatTheConfigurationNamesCountsAsChecked() throws Exception {
+        ConsoleCaller page =
+                start(
+                        "console.ipIdentity=true",
+                        "load.administrators=ip:127.0.0.1;" + InProcessEnsemble.digest("ann"));
+        page.logIn("digest", "ann", "wrong");
+        assertThat(page.call("state", "{}")).contains("'administrator':true,'unchecked':true");
+        page.logIn("digest", "ann", "secret");
+        assertThat(page.call("state", "{}")).contains("'unchecked':false");
+    }
+
+    @Test
+    void hasTheParsersAndWarningsOfTheCommands() throws Exception {
+        ConsoleCaller page =
+                start(WRITE, "console.ipIdentity=true", "load.administrators=ip:127.0.0.1");
+        String fields = "{'identity':'digest:bob ','path':'/web ','watches':'1'}";
+        page.call("set-limit", "{'name':'few','version':-1,'fields':" + fields + "}");
+        assertThat(page.call("limits", "{'of':''}"))
+                .contains(
+                        "'path':'/web','identity':'digest:bob'",
+                        "'warning':'check the limit few: /web does not");
+        assertThat(page.call("load", "{'of':'/now','path':'nope'}"))
+                .contains("not the path of a znode");
+        assertThat(page.call("load", "{'of':'/now','session':'xyz'}")).contains("not a session id");
+        assertThat(page.call("load", "{'of':'/now','identity':'digest:*'}"))
+                .contains("no wildcard");
+        assertThat(page.call("delete", "{'path':'/zookeeper/config'}"))
+                .contains("nobody can delete it");
+
+        String config =
+                Files.writeString(
+                                directory.resolve("zoo.cfg"),
+                                "dataDir=" + directory.resolve("data"))
+                        .toString();
+        Run.of(
+                "access",
+                "apply",
+                Files.writeString(directory.resolve("rules"), "protect /secret").toString(),
+                config);
+        Run.of("access", "confirm", config);
+        String warnings = "(?s).*('warnings':\\[.*]).*";
+        assertThat(page.call("access", "{}").replaceFirst(warnings, "$1"))
+                .contains("/secret does not exist")
+                .isEqualTo(
+                        Run.of("access", "--json", config)
+                                .out()
+                                .replace('"', '\'')
+                                .replaceFirst(warnings, "$1"));
+    }
+
+    @Test
+    @Timeout(60)
+    void itsOwnSessionsAreNoEvents() throws Exception {
+        ConsoleCaller page = start("console.ipIdentity=true", "load.administrators=ip:127.0.0.1");
+        ConsoleCaller other = new ConsoleCaller(server.consolePort());
+        other.logIn("digest", "ann", "secret");
+        other.call("logout", "{}");
+        while (!page.call("overview", "{}").contains("'sessions':0,")) {
+            assertThat(Thread.interrupted()).as("timed out").isFalse();
+        }
+        assertThat(page.call("events", "{'of':''}")).contains("'ended':[]");
     }
 
     @Test

@@ -143,6 +143,16 @@ final class ConsoleExportTest implements Clock {
     }
 
     @Test
+    void browsersThatShareASessionExportSideBySide() throws Exception {
+        Map<?, ?> first = begin("/app");
+        Map<?, ?> cancelled = begin("/app");
+        page.call("export-end", "{'ticket':'" + cancelled.get("ticket") + "'}");
+        Map<?, ?> second = begin("/app");
+        assertThat(finish(first)).contains("\"end\"");
+        assertThat(finish(second)).contains("\"end\"");
+    }
+
+    @Test
     void runsTwoExportsAtATime() throws Exception {
         ConsoleCaller firstPage = page;
         Map<?, ?> first = begin("/app");

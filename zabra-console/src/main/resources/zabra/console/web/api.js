@@ -1,8 +1,8 @@
-// Calls the server. The token of a login is kept for this tab only: a cookie would also go to other ports of the host.
+// Calls the server.
 
 import { useEffect, useState } from "preact/hooks";
+import { currentToken, forgetToken, setToken, useLogin } from "./token.js";
 
-const TOKEN = "zabra-token";
 const TIMEOUT_MILLIS = 15_000;
 
 export class ApiError extends Error {
@@ -20,9 +20,10 @@ export class ApiError extends Error {
  * @returns {Promise<Calls[N][1]>}
  */
 export async function call(name, request) {
+  const token = currentToken();
   const response = await fetch(`api/${name}`, {
     method: "POST",
-    headers: { "Content-Type": "application/json", "Zabra-Token": sessionStorage.getItem(TOKEN) ?? "" },
+    headers: { "Content-Type": "application/json", "Zabra-Token": token },
     body: JSON.stringify(request),
     signal: AbortSignal.timeout(TIMEOUT_MILLIS),
   }).catch(() => {
@@ -31,22 +32,24 @@ export async function call(name, request) {
   const reply = await response.json().catch(() => {
     throw new ApiError("FAILED", `The server sent no valid answer (HTTP ${response.status}).`);
   });
+  if (reply.error === "LOGIN_ENDED" && token && token === currentToken()) setToken("", { ended: reply.message });
   if (!response.ok) throw new ApiError(reply.error, reply.message);
   return reply;
 }
 
 /** @param {Calls["login"][0]} password */
 export async function logIn(password) {
-  sessionStorage.setItem(TOKEN, (await call("login", password)).token);
-  location.reload();
+  setToken((await call("login", password)).token);
 }
 
-/** Forgets the login, also if the server does not answer. The reload removes what the user has seen. */
-export async function logOut() {
-  await Promise.allSettled([call("logout", {})]);
-  sessionStorage.removeItem(TOKEN);
-  location.reload();
+/** Clears the page at once. If the server does not answer, the login ends there when it has been idle. */
+export function logOut() {
+  call("logout", {}).catch(() => {});
+  forgetToken();
 }
+
+/** @param {unknown} error @param {string[]} codes */
+export const hasCode = (error, ...codes) => error instanceof ApiError && codes.includes(error.code);
 
 /**
  * `asked` is when the call for the value began, by `performance.now`.
@@ -55,19 +58,20 @@ export async function logOut() {
  */
 
 /** Errors that pass. The last value stays on the page, and the call is repeated. */
-const PASSING = ["OFFLINE", "NO_QUORUM", "CONNECTIONLOSS", "BUSY", "FAILED", "LOGIN_ENDED"];
+const PASSING = ["OFFLINE", "NO_QUORUM", "CONNECTIONLOSS", "BUSY", "FAILED"];
 const RETRY_MILLIS = 2000;
+const PAUSE_MILLIS_MIN = 50;
 
 /**
- * Calls the server, and repeats the call while the tab is visible.
+ * Calls the server, and repeats the call while the tab is visible. A value goes when the login changes.
  * @template {keyof Calls} N
  * @param {N} name
  * @param {Calls[N][0]} request
- * @param {number} pauseMillis 0 for one call
+ * @param {number} periodMillis from the beginning of one call to that of the next; 0 for one call
  * @returns {Result<Calls[N][1]>}
  */
-export function useCall(name, request, pauseMillis) {
-  const key = JSON.stringify([name, request]);
+export function useCall(name, request, periodMillis) {
+  const key = JSON.stringify([name, request, useLogin().changes]);
   const [state, setState] = useState(
     /** @type {{key: string, value?: Calls[N][1], asked?: number, error?: ApiError}} */ ({ key }),
   );
@@ -82,12 +86,12 @@ export function useCall(name, request, pauseMillis) {
       call(name, request).then(
         (value) => {
           if (active) setState({ key, value, asked });
-          repeat(pauseMillis);
+          repeat(periodMillis && Math.max(PAUSE_MILLIS_MIN, asked + periodMillis - performance.now()));
         },
         (error) => {
           const passing = PASSING.includes(error.code);
           if (active) setState((old) => ({ key, error, value: passing && old.key === key ? old.value : undefined }));
-          repeat(passing ? RETRY_MILLIS : pauseMillis);
+          repeat(passing ? RETRY_MILLIS : periodMillis);
         },
       );
     run();

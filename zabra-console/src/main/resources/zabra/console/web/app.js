@@ -3,14 +3,16 @@
 import { h, render } from "preact";
 import { useEffect } from "preact/hooks";
 import { Access } from "./access/access.js";
-import { logOut, useCall } from "./api.js";
+import { useCall } from "./api.js";
 import { Load } from "./load/load.js";
-import { Account, RequiredLogin } from "./login.js";
+import { Account, LoginDialog, RequiredLogin } from "./login.js";
 import { Overview } from "./overview/overview.js";
-import { link, useRoute } from "./route.js";
+import { link, openSearch, useRoute } from "./route.js";
+import { useLogin } from "./token.js";
 import { Tree } from "./tree/tree.js";
+import { Dialogs, endedNotice } from "./ui/form.js";
 import { icon } from "./ui/icon.js";
-import { loading, notice } from "./ui/parts.js";
+import { explainedBadge, loading, notice } from "./ui/parts.js";
 import { a, button, div, footer, header, img, kbd, main, nav, span } from "./ui/tags.js";
 import { followTheme, switchTheme } from "./ui/theme.js";
 
@@ -23,6 +25,7 @@ const VIEWS = [
 
 function App() {
   const route = useRoute();
+  const login = useLogin();
   const state = useCall("state", {}, 2000);
   const view = VIEWS.find((each) => each.name === route.view) ?? VIEWS[0];
   const { server, user } = state.value ?? {};
@@ -46,9 +49,7 @@ function App() {
             server.cluster && `${server.cluster} · `,
             server.mode === "standalone" ? "Standalone" : `Server ${server.id}`,
           ),
-        server &&
-          !server.write &&
-          span({ class: "badge", title: "Set console.write=true to allow changes." }, "Read-only"),
+        server && !server.write && explainedBadge("Read-only", "Set console.write=true to allow changes."),
         user?.admitted && h(Account, { user }),
         button({ class: "quiet", "aria-label": "Switch between light and dark", onClick: switchTheme }, icon("theme")),
       ),
@@ -56,6 +57,7 @@ function App() {
     main(
       state.error ? "offline" : "",
       state.error && connectionNotice(state.error, server),
+      user?.admitted && endedNotice(login.ended),
       user && (server ? h(view.component, { server, user, query: route.query }) : h(RequiredLogin, { user })),
       !user && !state.error && loading(),
     ),
@@ -70,12 +72,13 @@ function App() {
           "Search",
         ),
       ),
+    h(Dialogs, { key: login.logouts }),
+    login.asking && user && h(LoginDialog, { user }),
   ];
 }
 
 /** @param {import("./api.js").ApiError} error @param {Server | null} [server] */
 function connectionNotice(error, server) {
-  if (error.code === "LOGIN_ENDED") return notice("warn", error.message, button({ onClick: logOut }, "Continue"));
   if (!server) return notice("bad", error.message);
   const others = Object.entries(server.links).filter(([id]) => Number(id) !== server.id);
   return notice(
@@ -95,7 +98,7 @@ function onKey(event) {
     event.preventDefault();
     const search = document.getElementById("search");
     if (search) search.focus();
-    else location.assign(link("tree"));
+    else openSearch();
   }
 }
 

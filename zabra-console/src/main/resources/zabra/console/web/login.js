@@ -1,9 +1,9 @@
 import { h } from "preact";
-import { useState } from "preact/hooks";
 import { logIn, logOut } from "./api.js";
+import { askForLogin } from "./token.js";
 import { Dialog, Form, field } from "./ui/form.js";
 import { visible } from "./ui/format.js";
-import { empty } from "./ui/parts.js";
+import { empty, explainedBadge } from "./ui/parts.js";
 import { button, input, option, p, section, select, span } from "./ui/tags.js";
 
 /** @type {Record<string, string>} */
@@ -14,26 +14,29 @@ const SCHEMES = { sasl: "SASL: a user of the server's JAAS file", digest: "Diges
  * @param {{user: User}} props
  */
 export function Account({ user }) {
-  const [open, setOpen] = useState(false);
   const name = user.identities.findLast((each) => each.scheme !== "ip" && each.id);
   const title = user.identities.map((each) => `${each.scheme}:${each.id}`).join("\n");
   return [
     name && span({ class: "who", title }, visible(name.id)),
-    user.loggedIn &&
-      !user.administrator &&
-      name?.scheme === "digest" &&
-      span(
-        {
-          class: "badge optional",
-          title: "Digest accepts any password. If you lack a permission, yours may be wrong.",
-        },
+    user.unchecked &&
+      explainedBadge(
         "Password not checked",
+        "Digest accepts any password. If you lack a permission, yours may be wrong.",
       ),
     user.loggedIn
       ? button({ onClick: logOut }, "Log out")
-      : user.schemes.length > 0 && button({ onClick: () => setOpen(true) }, "Log in"),
-    open && h(Dialog, { title: "Log in", action: "Log in", submit, close: () => setOpen(false) }, passwordFields(user)),
+      : user.schemes.length > 0 && button({ onClick: () => askForLogin(true) }, "Log in"),
   ];
+}
+
+/** @param {{user: User}} props */
+export function LoginDialog({ user }) {
+  const close = () => askForLogin(false);
+  return h(
+    Dialog,
+    { title: "Log in", action: "Log in", submit, close, disposable: true, logsIn: true },
+    passwordFields(user),
+  );
 }
 
 /**
@@ -45,7 +48,7 @@ export function RequiredLogin({ user }) {
   return section(
     "card login",
     user.schemes.length > 0
-      ? h(Form, { title, action: "Log in", submit }, passwordFields(user))
+      ? h(Form, { title, action: "Log in", submit, logsIn: true }, passwordFields(user))
       : empty(
           title,
           "You cannot log in with a password here. SASL passwords need HTTPS or a tunnel to localhost, x509 needs a certificate in your browser, and Kerberos is not supported.",

@@ -1,12 +1,20 @@
 // The URL holds the view and all that is selected in it, so that a link shows the same to somebody else.
 
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
 /** @param {string} view @param {ViewProps["query"]} query */
 export function link(view, query = {}) {
   const pairs = Object.entries(query).flatMap(([name, value]) => (value ? [[name, value]] : []));
   const text = new URLSearchParams(pairs).toString().replaceAll("%2F", "/");
   return `#/${view}${text && `?${text}`}`;
+}
+
+let searchWanted = false;
+
+/** Opens the tree, with the focus in its search field. */
+export function openSearch() {
+  searchWanted = true;
+  location.assign(link("tree"));
 }
 
 /**
@@ -18,10 +26,22 @@ export function link(view, query = {}) {
 export function useFilterText(view, query, isFilter = () => true) {
   const filter = query.find ?? "";
   const [text, setText] = useState(filter);
-  useLayoutEffect(() => setText(filter), [query.in ?? query.path ?? "/", filter]);
+  const sent = useRef(/** @type {string | null} */ (null));
+  useLayoutEffect(() => {
+    // When the field's own text arrives in the URL, the user may have typed more.
+    if (filter !== sent.current) setText(filter);
+    sent.current = null;
+  }, [query.path ?? "/", filter]);
+  useLayoutEffect(() => {
+    if (searchWanted) document.getElementById("search")?.focus();
+    searchWanted = false;
+  }, []);
   useLayoutEffect(() => {
     if (text === filter || !isFilter(text)) return;
-    const timer = setTimeout(() => location.replace(link(view, { ...query, find: text, after: "" })), 300);
+    const timer = setTimeout(() => {
+      sent.current = text;
+      location.replace(link(view, { ...query, find: text, after: "" }));
+    }, 300);
     return () => clearTimeout(timer);
   }, [text, link(view, query)]);
   return { text, setText };

@@ -56,7 +56,8 @@ public final class EndedSessions {
                         : note != null ? note.client() : ClientInfo.unknown(sessionId);
         long lastConnected = connected != null ? time : note != null ? note.time() : 0;
         if (byClient) {
-            if (!client.address().isEmpty()) {
+            // The console closes its sessions, which have the port 0, whenever a user pauses.
+            if (!client.address().isEmpty() && !client.address().endsWith(":0")) {
                 closed.add(
                         new Entry(
                                 time,

@@ -20,6 +20,19 @@ final class ApiException extends Exception {
         return new ApiException(400, "INVALID", message);
     }
 
+    /** Shows the message of a parser that the commands use, too. */
+    static ApiException invalid(IllegalArgumentException refusal) {
+        return invalid(sentence(String.valueOf(refusal.getMessage())));
+    }
+
+    /** Turns a message of a command into a sentence. */
+    static String sentence(String message) {
+        String text = message.replace("\n", "; ");
+        return Character.toUpperCase(text.charAt(0))
+                + text.substring(1)
+                + (text.endsWith(".") ? "" : ".");
+    }
+
     static ApiException busy() {
         return new ApiException(503, "BUSY", "The console is busy. Try again in a moment.");
     }
@@ -58,6 +71,7 @@ final class ApiException extends Exception {
             case NOTEMPTY -> "The znode has children. Delete them first.";
             case NOCHILDRENFOREPHEMERALS -> "An ephemeral znode cannot have children.";
             case INVALIDACL -> "The server does not accept this ACL.";
+            case BADARGUMENTS -> "The server does not accept this path or this data.";
             case QUOTAEXCEEDED -> "This change would exceed a quota.";
             case NOTREADONLY ->
                     "This server has no quorum. Writes and linearizable reads need one.";

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 import zabra.json.JsonObject;
 import zabra.json.JsonReader;
+import zabra.peer.access.TypedIdentity;
+import zabra.peer.access.TypedPath;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
-import zabra.protocol.Paths;
 
 /** The JSON object that the page sends with a call. */
 record ApiRequest(Map<?, ?> fields) {
@@ -63,11 +64,19 @@ record ApiRequest(Map<?, ?> fields) {
     }
 
     String path() throws ApiException {
-        String path = text("path");
-        if (!Paths.isValid(path)) {
-            throw ApiException.invalid("This is not a valid path of a znode.");
+        try {
+            return TypedPath.parse(text("path"));
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(e);
         }
-        return path;
+    }
+
+    TypedIdentity identity() throws ApiException {
+        try {
+            return TypedIdentity.parse(text("identity"));
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(e);
+        }
     }
 
     ApiRequest object(String name) throws ApiException {
@@ -89,10 +98,14 @@ record ApiRequest(Map<?, ?> fields) {
                 .toList();
     }
 
+    /** An entry has the {@code identity} that the user has typed, or a stored scheme and id. */
     List<Acl> acl() throws ApiException {
         List<Acl> acl = new ArrayList<>();
         for (ApiRequest entry : objects("acl")) {
-            acl.add(new Acl(entry.number("perms"), entry.id()));
+            acl.add(
+                    new Acl(
+                            entry.number("perms"),
+                            entry.has("identity") ? entry.identity().id() : entry.id()));
         }
         return acl;
     }

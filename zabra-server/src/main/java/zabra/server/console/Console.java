@@ -1,6 +1,8 @@
 package zabra.server.console;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +15,8 @@ import zabra.network.http.HttpPage;
 import zabra.network.threads.Work;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.port.Clock;
+import zabra.protocol.Id;
+import zabra.server.administration.control.Caller;
 import zabra.server.administration.control.Dispatcher;
 import zabra.server.administration.control.MemberRequests;
 import zabra.server.config.ServerConfig;
@@ -67,7 +71,10 @@ public final class Console implements AutoCloseable {
                                 .put(
                                         "user",
                                         login.describe(user)
-                                                .put("administrator", administrators.test(user)))
+                                                .put("administrator", administrators.test(user))
+                                                .put(
+                                                        "unchecked",
+                                                        mayHaveWrongPassword(user, dispatcher)))
                                 .put(
                                         "server",
                                         login.isAdmitted(user) ? overview.server(user) : null));
@@ -82,10 +89,24 @@ public final class Console implements AutoCloseable {
         pages.add("remove-limit", Access.WRITE, LimitsApi::removeLimit);
     }
 
+    /** Only a digest login whose hash the configuration names is known to be right. */
+    private static boolean mayHaveWrongPassword(UserSession user, Dispatcher dispatcher) {
+        Predicate<List<Id>> administers =
+                identities ->
+                        dispatcher.allows(
+                                Caller.user(identities, 0, user.client().host()),
+                                Right.ADMINISTRATOR);
+        List<Id> byPassword = new ArrayList<>(user.identities());
+        byPassword.removeAll(user.client().identities());
+        return user.hasUncheckedPassword()
+                && (!administers.test(byPassword) || administers.test(List.of()));
+    }
+
     private void addTreeCalls(TreeApi tree) {
         pages.add("children", Access.READ, tree::children);
         pages.add("download", Access.READ, TreeApi::download);
         pages.add("get", Access.READ, TreeApi::get);
+        pages.add("acl", Access.READ, TreeApi::acl);
         pages.add("create", Access.WRITE, TreeApi::create);
         pages.add("set", Access.WRITE, TreeApi::set);
         pages.add("delete", Access.WRITE, TreeApi::delete);
@@ -93,6 +114,7 @@ public final class Console implements AutoCloseable {
         pages.add("delete-below", Access.WRITE, tree::deleteBelow);
         pages.add("export", Access.READ, exports::begin);
         pages.add("export-next", Access.READ, exports::next);
+        pages.add("export-end", Access.READ, exports::end);
     }
 
     /** The pages for the console's port. */

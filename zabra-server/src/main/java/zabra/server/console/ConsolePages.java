@@ -156,8 +156,7 @@ final class ConsolePages implements HttpPage {
                     : new ApiException(
                             403,
                             "LOGIN_ENDED",
-                            "The server that has your login does not answer. Wait, or log in"
-                                    + " again.");
+                            "The server that has your login does not answer. Log in again.");
         }
     }
 

@@ -50,11 +50,16 @@ final class DeleteBatch {
         return paths;
     }
 
-    private void addBelow(String parent, int depth) throws ApiException {
+    /** Refuses a parent that lies too deep below the top of a delete. */
+    static void checkDepth(String parent, int depth) throws ApiException {
         if (depth > DEPTH_MAX || parent.length() > CHARACTERS_MAX) {
             throw ApiException.invalid(
                     "This subtree is too deep for the console. Use deleteall in the shell.");
         }
+    }
+
+    private void addBelow(String parent, int depth) throws ApiException {
+        checkDepth(parent, depth);
         FirstChildren first = new FirstChildren();
         if (!children.visit(parent, first, () -> isFull(first.found.size(), first.characters))) {
             throw new ApiException(

@@ -1,8 +1,8 @@
 package zabra.server.console;
 
 import java.io.ByteArrayOutputStream;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import zabra.admin.export.Node;
 import zabra.json.JsonObject;
@@ -21,6 +21,7 @@ final class ExportApi {
     private static final int PIECE_MILLIS = 1000;
 
     private static final class Transfer {
+        final UserSession user;
         final SubtreeExport export;
         byte[] lines = {};
         int sent;
@@ -30,7 +31,8 @@ final class ExportApi {
 
         long pausedMillis;
 
-        Transfer(SubtreeExport export) {
+        Transfer(UserSession user, SubtreeExport export) {
+            this.user = user;
             this.export = export;
         }
     }
@@ -38,7 +40,9 @@ final class ExportApi {
     private final TreeBrowser browser;
     private final String servers;
     private final Clock clock;
-    private final Map<UserSession, Transfer> transfers = new HashMap<>();
+
+    /** One user may have several, because browsers without a login share a session. */
+    private final List<Transfer> transfers = new ArrayList<>();
 
     ExportApi(TreeBrowser browser, long serverId, Clock clock) {
         this.browser = browser;
@@ -46,52 +50,56 @@ final class ExportApi {
         this.clock = clock;
     }
 
-    /** Returns the first piece. It ends the user's earlier export. */
+    /** Returns the first piece. */
     JsonObject begin(UserSession user, ApiRequest request) throws ApiException {
         String path = request.path();
         if (Node.isSystem(path)) {
             throw ApiException.invalid("/zookeeper belongs to the servers, and is in no export.");
         }
         user.request(OpCode.SYNC, out -> out.writeString(path));
-        return piece(user, admit(user, path));
+        return piece(admit(user, path));
     }
 
     JsonObject next(UserSession user, ApiRequest request) throws ApiException {
-        return piece(user, resume(user, request.text("ticket")));
+        return piece(resume(user, request.text("ticket")));
+    }
+
+    /** Frees the place of an export that the user has cancelled. */
+    synchronized JsonObject end(UserSession user, ApiRequest request) throws ApiException {
+        transfers.remove(resume(user, request.text("ticket")));
+        return new JsonObject();
     }
 
     /** Forgets the exports that no page continues. */
     synchronized void closeIdle() {
         long now = clock.monotonicMillis();
-        transfers
-                .values()
-                .removeIf(each -> each.ticket != null && now - each.pausedMillis > IDLE_MILLIS);
+        transfers.removeIf(each -> each.ticket != null && now - each.pausedMillis > IDLE_MILLIS);
     }
 
     private synchronized Transfer admit(UserSession user, String path) throws ApiException {
-        Transfer earlier = transfers.get(user);
-        if (earlier == null ? transfers.size() >= EXPORTS_MAX : earlier.ticket == null) {
+        if (transfers.size() >= EXPORTS_MAX) {
             throw ApiException.busy();
         }
-        Transfer transfer = new Transfer(new SubtreeExport(user, browser, path, servers));
-        transfers.put(user, transfer);
+        Transfer transfer = new Transfer(user, new SubtreeExport(user, browser, path, servers));
+        transfers.add(transfer);
         return transfer;
     }
 
     private synchronized Transfer resume(UserSession user, String ticket) throws ApiException {
-        Transfer transfer = transfers.get(user);
-        if (transfer == null || !ticket.equals(transfer.ticket)) {
-            throw new ApiException(
-                    409,
-                    "EXPORT_ENDED",
-                    "This server no longer has this export. Try again. Behind a load balancer, log"
-                            + " in first.");
+        for (Transfer transfer : transfers) {
+            if (transfer.user.equals(user) && ticket.equals(transfer.ticket)) {
+                transfer.ticket = null;
+                return transfer;
+            }
         }
-        transfer.ticket = null;
-        return transfer;
+        throw new ApiException(
+                409,
+                "EXPORT_ENDED",
+                "This server no longer has this export. Try again. Behind a load balancer, log"
+                        + " in first.");
     }
 
-    private JsonObject piece(UserSession user, Transfer transfer) throws ApiException {
+    private JsonObject piece(Transfer transfer) throws ApiException {
         SubtreeExport export = transfer.export;
         String ticket = null;
         try {
@@ -110,7 +118,7 @@ final class ExportApi {
                     .put("instant", export.isInstant())
                     .put("ticket", ticket);
         } finally {
-            pause(user, transfer, ticket);
+            pause(transfer, ticket);
         }
     }
 
@@ -126,11 +134,11 @@ final class ExportApi {
     }
 
     /** Without a ticket, the export is complete or has failed. */
-    private synchronized void pause(UserSession user, Transfer transfer, String ticket) {
+    private synchronized void pause(Transfer transfer, String ticket) {
         transfer.ticket = ticket;
         transfer.pausedMillis = clock.monotonicMillis();
         if (ticket == null) {
-            transfers.remove(user);
+            transfers.remove(transfer);
         }
     }
 }

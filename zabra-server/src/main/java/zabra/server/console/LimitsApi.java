@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import zabra.admin.review.LimitReview;
 import zabra.json.JsonObject;
-import zabra.peer.tenant.LimitRule;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteReader;
@@ -25,7 +25,7 @@ final class LimitsApi {
         return editLimits(
                 user,
                 request.number("version"),
-                text -> LimitText.with(text, LimitRule.of(name, fields)));
+                text -> LimitText.with(text, LimitReview.read(name, fields)));
     }
 
     static JsonObject removeLimit(UserSession user, ApiRequest request) throws ApiException {
@@ -93,8 +93,7 @@ final class LimitsApi {
                         new ApiException(
                                 409,
                                 e.code(),
-                                "Somebody else has changed the limits. Cancel, and look at them"
-                                        + " again.");
+                                "Somebody else has changed the limits just now. Try again.");
                 default -> e;
             };
         }

@@ -3,12 +3,14 @@ package zabra.server.console;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import zabra.admin.operations.Call;
 import zabra.admin.operations.Operation;
 import zabra.admin.operations.Operations;
 import zabra.admin.operations.Right;
+import zabra.admin.reports.LoadQuery;
 import zabra.admin.reports.Reports;
 import zabra.admin.reports.SessionQuery;
 import zabra.admin.survey.Answer;
@@ -18,6 +20,7 @@ import zabra.admin.survey.Result;
 import zabra.admin.survey.Sessions;
 import zabra.json.JsonRecords;
 import zabra.json.JsonRecords.Inline;
+import zabra.protocol.Paths;
 import zabra.server.administration.control.Dispatcher;
 import zabra.server.telemetry.status.ServerStatus;
 
@@ -44,6 +47,9 @@ record LoadApi(Dispatcher dispatcher, ServerStatus status) {
 
     private record VersionedLimits(@Inline EnsembleLoad.Limits limits, int version) {}
 
+    private record FilteredTraffic(
+            @Inline EnsembleLoad.Traffic traffic, Optional<String> warning) {}
+
     void addTo(ConsolePages pages) {
         pages.add(
                 "outlook",
@@ -52,7 +58,7 @@ record LoadApi(Dispatcher dispatcher, ServerStatus status) {
         BiConsumer<String, Query> read =
                 (name, query) ->
                         pages.add(name, ConsolePages.Access.READ, forAdministrators(query));
-        read.accept("load", merged(Operations.LOAD, EnsembleLoad::traffic));
+        read.accept("load", LoadApi::load);
         read.accept("subtrees", merged(Operations.SUBTREES, EnsembleLoad::sizes));
         read.accept("events", merged(Operations.EVENTS, EnsembleLoad::events));
         read.accept("capacity", merged(Operations.CAPACITY, EnsembleLoad::capacity));
@@ -100,6 +106,29 @@ record LoadApi(Dispatcher dispatcher, ServerStatus status) {
                 answer.sid());
     }
 
+    private static Result<?> load(ReportSource servers, ApiRequest request)
+            throws ApiException, IOException {
+        LoadQuery query = loadQuery(request);
+        var answers = servers.askAll(Operations.LOAD.with(query));
+        return Result.of(
+                answers, new FilteredTraffic(EnsembleLoad.traffic(answers), query.mistake()));
+    }
+
+    private static LoadQuery loadQuery(ApiRequest request) throws ApiException {
+        boolean recent = subject(request).equals("recent");
+        if (request.has("session")) {
+            return new LoadQuery(
+                    recent, LoadQuery.Filter.SESSION, session(request.text("session")));
+        }
+        if (request.has("identity")) {
+            String identity = request.identity().withoutSecret().toString();
+            return new LoadQuery(recent, LoadQuery.Filter.IDENTITY, bounded(identity));
+        }
+        return request.has("path") && !request.path().equals(Paths.ROOT)
+                ? new LoadQuery(recent, LoadQuery.Filter.PATH, bounded(request.path()))
+                : LoadQuery.all(recent);
+    }
+
     private static <R extends Record> Query merged(
             Operation<?, R> operation, Function<List<Answer<R>>, Record> merge) {
         return (servers, request) -> {
@@ -138,7 +167,10 @@ record LoadApi(Dispatcher dispatcher, ServerStatus status) {
     }
 
     private static String text(ApiRequest request, String name) throws ApiException {
-        String text = request.text(name);
+        return bounded(request.text(name));
+    }
+
+    private static String bounded(String text) throws ApiException {
         if (text.length() > TEXT_CHARACTERS_MAX) {
             throw ApiException.invalid("This path or text is too long for the console.");
         }
@@ -166,22 +198,15 @@ record LoadApi(Dispatcher dispatcher, ServerStatus status) {
         try {
             return JsonRecords.write(query.run(dispatcher.membersFor(user.caller()), request));
         } catch (Sessions.NotFoundException e) {
-            throw new ApiException(404, "NONODE", sentence(e));
+            throw new ApiException(404, "NONODE", ApiException.sentence(e.getMessage()));
         } catch (IOException e) {
             throw status.isServing()
-                    ? new ApiException(503, "FAILED", sentence(e))
+                    ? new ApiException(503, "FAILED", ApiException.sentence(e.getMessage()))
                     : ApiException.noQuorum();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ApiException.busy();
         }
-    }
-
-    private static String sentence(IOException failure) {
-        String text = failure.getMessage().replace("\n", "; ");
-        return Character.toUpperCase(text.charAt(0))
-                + text.substring(1)
-                + (text.endsWith(".") ? "" : ".");
     }
 
     static ApiException notAdministrator(UserSession user) {

@@ -1,10 +1,12 @@
 package zabra.server.console;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 import zabra.json.JsonObject;
+import zabra.peer.access.TypedIdentity;
 import zabra.peer.load.Accounting;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
@@ -16,6 +18,8 @@ import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.protocol.Stat;
 import zabra.protocol.Zxid;
+import zabra.tree.acl.DigestAuthProvider;
+import zabra.tree.acl.IdentityMistakes;
 
 /** Answers the calls of the view Tree, with requests in the user's session. Thread-safe. */
 final class TreeApi {
@@ -59,14 +63,30 @@ final class TreeApi {
                 .put("data", piece(data, 0))
                 .put("stat", json(Stat.read(reply)))
                 .put("descendants", descendants(user, path))
-                .put(
-                        "acl",
-                        acl.stream()
-                                .map(entry ->
-                                        new JsonObject()
-                                                .put("scheme", entry.id().scheme())
-                                                .put("id", entry.id().id())
-                                                .put("perms", entry.perms())));
+                .put("acl", json(acl));
+    }
+
+    /**
+     * The permission admin is enough for this, so a user can repair an ACL that forbids reading.
+     */
+    static JsonObject acl(UserSession user, ApiRequest request) throws ApiException {
+        String path = request.path();
+        JuteReader reply = user.request(OpCode.GET_ACL, out -> out.writeString(path));
+        List<Acl> acl = Acl.readList(reply);
+        return new JsonObject()
+                .put("path", path)
+                .put("acl", json(acl))
+                .put("stat", json(Stat.read(reply)));
+    }
+
+    private static List<JsonObject> json(List<Acl> acl) {
+        return acl.stream()
+                .map(entry ->
+                        new JsonObject()
+                                .put("scheme", entry.id().scheme())
+                                .put("id", entry.id().id())
+                                .put("perms", entry.perms()))
+                .toList();
     }
 
     /** One piece of the data, if the znode is unchanged. */
@@ -97,12 +117,24 @@ final class TreeApi {
 
     static JsonObject create(UserSession user, ApiRequest request) throws ApiException {
         String path = request.path();
-        byte[] data = request.base64("data");
+        byte[] data = data(request);
         int flags = request.flag("sequential") ? SEQUENTIAL_FLAG : 0;
 
         JuteReader reply =
                 user.request(OpCode.CREATE, createRecord(path, data, request.acl(), flags));
         return new JsonObject().put("path", reply.readString());
+    }
+
+    /** Refuses data that the page could not edit again. */
+    private static byte[] data(ApiRequest request) throws ApiException {
+        byte[] data = request.base64("data");
+        if (data != null && data.length > DATA_BYTES_MAX) {
+            throw ApiException.invalid(
+                    "The console saves at most "
+                            + (DATA_BYTES_MAX >> 10)
+                            + " KiB of data. Use zabra set for more.");
+        }
+        return data;
     }
 
     static Consumer<JuteWriter> createRecord(String path, byte[] data, List<Acl> acl, int flags) {
@@ -115,17 +147,25 @@ final class TreeApi {
 
     static JsonObject set(UserSession user, ApiRequest request) throws ApiException {
         String path = request.path();
-        byte[] data = request.base64("data");
+        byte[] data = data(request);
         int version = versionIfUnchanged(user, path, request.text("mzxid"));
         user.request(
                 OpCode.SET_DATA, out -> out.writeString(path).writeBuffer(data).writeInt(version));
         return new JsonObject();
     }
 
+    /** A user who may not read the znode has seen no mzxid. */
     static JsonObject delete(UserSession user, ApiRequest request) throws ApiException {
         String path = request.path();
-        int version = versionIfUnchanged(user, path, request.text("mzxid"));
-        user.request(OpCode.DELETE, out -> out.writeString(path).writeInt(version));
+        int version =
+                request.has("mzxid") ? versionIfUnchanged(user, path, request.text("mzxid")) : -1;
+        try {
+            user.request(OpCode.DELETE, out -> out.writeString(path).writeInt(version));
+        } catch (ApiException e) {
+            throw e.code().equals(ErrorCode.BADARGUMENTS.name())
+                    ? ApiException.invalid("The servers need this znode, so nobody can delete it.")
+                    : e;
+        }
         return new JsonObject();
     }
 
@@ -133,13 +173,19 @@ final class TreeApi {
         String path = request.path();
         List<Acl> acl = request.acl();
         int version = request.number("aversion");
-        checkUnchanged(stat(user, path).czxid(), request.text("czxid"));
-        if (!request.flag("giveUpAccess") && !browser.keepsAccess(acl, user.identities())) {
+        List<String> warnings = mistakes(request.objects("acl"));
+        JuteReader stored = user.request(OpCode.GET_ACL, out -> out.writeString(path));
+        Acl.readList(stored);
+        checkUnchanged(Stat.read(stored).czxid(), request.text("czxid"));
+        boolean losesAccess = !browser.keepsAccess(acl, user.identities());
+        if (losesAccess) {
+            warnings.add(
+                    "With this ACL you lose the permission read or admin. Without admin, you cannot"
+                            + " change the ACL back.");
+        }
+        if (!warnings.isEmpty() && !request.flag("confirmed")) {
             throw new ApiException(
-                    409,
-                    "LOSES_ACCESS",
-                    "With this ACL you lose the permission read or admin, so you could not change"
-                            + " it back here.");
+                    409, losesAccess ? "LOSES_ACCESS" : "DOUBTFUL", String.join(" ", warnings));
         }
         user.request(
                 OpCode.SET_ACL,
@@ -151,15 +197,41 @@ final class TreeApi {
         return new JsonObject();
     }
 
+    /** The warnings about typed entries. A password must never be stored, so that is refused. */
+    private List<String> mistakes(List<ApiRequest> entries) throws ApiException {
+        List<String> warnings = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i++) {
+            if (!entries.get(i).has("identity")) {
+                continue;
+            }
+            TypedIdentity identity = entries.get(i).identity();
+            String place = "Entry " + (i + 1) + ": ";
+            if (identity.scheme().equals(DigestAuthProvider.SCHEME)
+                    && IdentityMistakes.ofHash(identity.name(), browser.hashBytes()).isPresent()) {
+                throw ApiException.invalid(
+                        place
+                                + "a digest entry needs the hash, not the password. For SHA-1:"
+                                + " printf USER:PASSWORD | openssl sha1 -binary | base64");
+            }
+            identity.mistakeInAcl(browser.hashBytes())
+                    .ifPresent(text -> warnings.add(Printable.line(place + text + ".")));
+        }
+        return warnings;
+    }
+
     /**
      * Deletes the next descendants in one multi. The page repeats the call, and says how many the
-     * user still expects.
+     * user still expects. The first call checks the whole subtree, so that a delete that cannot
+     * finish does not begin.
      */
     JsonObject deleteBelow(UserSession user, ApiRequest request) throws ApiException {
         String path = request.path();
         if (path.equals(Paths.ROOT) || Paths.isIn(path, "/zookeeper")) {
             throw ApiException.invalid(
                     "The console does not delete the root, or subtrees of /zookeeper.");
+        }
+        if (!request.has("continued")) {
+            browser.checkDelete(path, user.identities());
         }
         List<String> batch = browser.nextToDelete(path, user.identities());
         // After the listing, so that both checks cover it.

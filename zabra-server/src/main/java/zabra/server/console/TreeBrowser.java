@@ -2,6 +2,7 @@ package zabra.server.console;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import zabra.json.JsonObject;
@@ -17,6 +18,8 @@ import zabra.protocol.Stat;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 import zabra.tree.acl.Acls;
+import zabra.tree.acl.DigestAuthProvider;
+import zabra.tree.acl.IdentityMistakes;
 
 /**
  * Lists and searches children for the console. The client protocol can only return all children at
@@ -92,19 +95,21 @@ public final class TreeBrowser {
                 .put("rows", rows);
     }
 
-    /**
-     * The next znodes to delete below a path: see {@link DeleteBatch}. Fails if the user could not
-     * delete the path itself.
-     */
+    /** The next znodes to delete below a path: see {@link DeleteBatch}. */
     synchronized List<String> nextToDelete(String path, List<Id> identities) throws ApiException {
-        ZnodeView view = new ZnodeView();
-        if (!lock.read(
-                () ->
-                        tree.find(Paths.parent(path), view)
-                                && acls.allows(view.acl(), Acl.DELETE, identities))) {
-            throw ApiException.of(ErrorCode.NOAUTH);
-        }
         return new DeleteBatch(childrenFor(identities)).below(path);
+    }
+
+    /** Fails unless the user can delete this znode and its whole subtree here. */
+    synchronized void checkDelete(String path, List<Id> identities) throws ApiException {
+        new DeleteCheck(tree, lock, acls, access.of(identities), identities).subtree(path);
+    }
+
+    /** The lengths that the hash of a digest identity can have on this server. */
+    Set<Integer> hashBytes() {
+        return acls.provider(DigestAuthProvider.SCHEME) instanceof DigestAuthProvider digest
+                ? Set.of(digest.hashBytes())
+                : IdentityMistakes.ANY_HASH_BYTES;
     }
 
     ChildSource childrenFor(List<Id> identities) {

@@ -126,6 +126,35 @@ class TreeBrowserTest {
                 .containsExactly("secret", "secret/secret-name");
     }
 
+    @ParameterizedTest
+    @CsvSource({Acl.READ + ", may not list /p/z", Acl.DELETE + ", may not delete /p/z/child"})
+    void aDeleteIsRefusedForAnObstacleBehindItsFirstStep(int lacking, String message)
+            throws ApiException {
+        fill(3_000, "");
+        browser.checkDelete("/p", List.of());
+        create("/p/z", List.of(new Acl(Acl.ALL & ~lacking, Id.ANYONE)));
+        create("/p/z/child", Acl.OPEN);
+        assertThatThrownBy(() -> browser.checkDelete("/p", List.of()))
+                .hasMessageContaining(message);
+        browser.checkDelete("/p", List.of(Acls.SUPER));
+    }
+
+    @Test
+    void aDeleteIsRefusedByTheAccessRules() {
+        fill(3_000, "");
+        enforce("protect /p/2999\n[a]\nclient world:anyone\nsubtree /p read");
+        assertThatThrownBy(() -> browser.checkDelete("/p", List.of()))
+                .hasMessageContaining("may not delete /p/2999");
+    }
+
+    private void enforce(String rules) {
+        byte[] data = StoredAccess.NONE.trying(rules, 1).text().getBytes(StandardCharsets.UTF_8);
+        apply(
+                new Txn.Create(
+                        OpCode.CREATE, StoredAccess.PATH, Slice.of(data), Acl.OPEN, false, -1));
+        access.update(tree, 0, 0);
+    }
+
     @Test
     void aSearchSaysWhetherItStoppedEarly() {
         fill(500, "x");
@@ -139,12 +168,7 @@ class TreeBrowserTest {
     @Test
     void theAccessRulesHideChildrenFromListsAndSearches() {
         fill(1, "secret");
-        String rules = "[a]\nclient world:anyone\nznode / read";
-        byte[] data = StoredAccess.NONE.trying(rules, 1).text().getBytes(StandardCharsets.UTF_8);
-        apply(
-                new Txn.Create(
-                        OpCode.CREATE, StoredAccess.PATH, Slice.of(data), Acl.OPEN, false, -1));
-        access.update(tree, 0, 0);
+        enforce("[a]\nclient world:anyone\nznode / read");
         assertThat(browser.isReadable("/p", List.of())).isFalse();
         assertThat(names(browser.search("/", new NameFilter("secret"), List.of()))).isEmpty();
         assertThat(names(browser.search("/", new NameFilter("secret"), List.of(Acls.SUPER))))

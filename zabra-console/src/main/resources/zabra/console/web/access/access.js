@@ -14,7 +14,9 @@ export function Access() {
     div("row wide toolbar", h1("", "Access")),
     staleNotice(result),
     loaded(result, (report) => [
-      report.problems.map((problem) => notice("warn", capitalize(visible(problem)))),
+      [...report.problems, ...report.warnings.slice(0, ROWS_MAX)].map((problem) =>
+        notice("warn", capitalize(visible(problem))),
+      ),
       card("Rules", rulesState(report, !result.error), report.enforced ? rulesText(report.enforced) : noRules()),
       (report.enforced || report.refused.rows.length > 0) &&
         refusals("Refused", "since the last apply or restart", report.refused),
@@ -33,11 +35,13 @@ const noRules = () => empty("No rules are in force", "Only ACLs protect the tree
 const rulesText = (text) => pre({ class: "data", tabIndex: 0 }, visible(text));
 
 /** @param {AccessReport} report @param {boolean} current whether the last call has succeeded */
-function rulesState({ enforced, revertsInMillis, reverted }, current) {
+function rulesState({ enforced, revertsInMillis, reverted, warnings }, current) {
   if (revertsInMillis >= 0) return badge("warn", `on trial: they revert in ${duration(revertsInMillis)}`);
   return [
     reverted > 0 && `the last change was reverted at ${moment(reverted)}`,
-    enforced && current && badge("good", "confirmed"),
+    enforced &&
+      current &&
+      (warnings.length > 0 ? badge("warn", "confirmed, with warnings") : badge("good", "confirmed")),
   ];
 }
 

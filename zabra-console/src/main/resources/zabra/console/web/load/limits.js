@@ -1,9 +1,9 @@
 import { h } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { call, useCall } from "../api.js";
 import { link } from "../route.js";
-import { checkbox, Dialog, field, useDialog } from "../ui/form.js";
-import { capitalize, plural, visible, whole } from "../ui/format.js";
+import { checkbox, Dialog, field, openDialog } from "../ui/form.js";
+import { brief, capitalize, plural, visible, whole } from "../ui/format.js";
 import { badge, card, dataTable, loaded, notice, reportNotices } from "../ui/parts.js";
 import { button, div, fieldset, input, legend, p, span, strong } from "../ui/tags.js";
 
@@ -23,11 +23,23 @@ const AMOUNTS = Object.entries({
 /** @param {ViewProps} props */
 export function Limits({ server, query }) {
   const result = useCall("limits", { of: "" }, 2000);
-  const [shownDialog, open] = useDialog();
   const report = result.value;
   /** @param {(props: LimitProps) => Children} component @param {Partial<Limit>} limit */
-  const change = (component, limit) =>
-    report && open((close) => h(component, { limit, report, close, done: result.reload }));
+  function change(component, limit) {
+    openDialog((closeDialog) => {
+      let changed = false;
+      const done = () => {
+        changed = true;
+        result.reload();
+      };
+      const close = () => {
+        closeDialog();
+        // The button that has opened the dialog may be gone, or may belong to another limit now.
+        if (changed) document.getElementById("new-limit")?.focus();
+      };
+      return h(component, { limit, close, done });
+    });
+  }
   useEffect(() => {
     const { path, identity, address } = query;
     if (report && server.write && (path || identity || address)) {
@@ -38,12 +50,13 @@ export function Limits({ server, query }) {
   return [
     reportNotices(result),
     loaded(result, ({ limits, problems }) => [
-      problems.map((text) => notice("warn", visible(text))),
+      problems.map((text) => notice("warn", capitalize(visible(text)))),
       card(
         "Limits",
         [
           "Every server applies them to its own clients.",
-          server.write && button({ class: "primary", onClick: () => change(LimitDialog, {}) }, "New limit"),
+          server.write &&
+            button({ id: "new-limit", class: "primary", onClick: () => change(LimitDialog, {}) }, "New limit"),
         ],
         dataTable(
           limits.filter((limit, index) => limit.name !== limits[index - 1]?.name),
@@ -59,13 +72,7 @@ export function Limits({ server, query }) {
                   limits.filter((each) => each.name === limit.name),
                 ),
             ],
-            [
-              "Mode",
-              (limit) =>
-                limit.mode === "enforce"
-                  ? badge(result.error ? "plain" : "good", "Enforced")
-                  : badge("plain", "Only reports"),
-            ],
+            ["Mode", (limit) => modeBadge(limit, !result.error)],
             [
               "",
               (limit) =>
@@ -80,14 +87,19 @@ export function Limits({ server, query }) {
         ),
       ),
     ]),
-    shownDialog,
   ];
+}
+
+/** @param {Limit} limit @param {boolean} current whether the last call has succeeded */
+function modeBadge({ mode, warning }, current) {
+  if (warning) return badge("warn", "May match nobody");
+  return mode === "enforce" ? badge(current ? "good" : "plain", "Enforced") : badge("plain", "Only reports");
 }
 
 /** @param {Limit} limit */
 function selectorCell(limit) {
   const lines = SELECTORS.flatMap(([name]) =>
-    limit[name] ? [div("", span("muted", name, " "), span("mono", visible(limit[name])))] : [],
+    limit[name] ? [div("", span("muted", name, " "), span("mono", brief(limit[name], 500)))] : [],
   );
   return [lines, limit.perSession && div("muted", "each session by itself")];
 }
@@ -108,18 +120,64 @@ function amountCell({ max }, onServers) {
   );
 }
 
-/** @typedef {{limit: Partial<Limit>, report: LimitReport, close: () => void, done: () => void}} LimitProps */
+/** @typedef {{limit: Partial<Limit>, close: () => void, done: () => void}} LimitProps */
+
+/**
+ * What an administrator has set, in words.
+ * @param {Partial<Limit>} [limit]
+ */
+function settings(limit) {
+  if (!limit?.name) return "removed";
+  return [
+    ...SELECTORS.map(([name]) => limit[name] && `${name} ${limit[name]}`),
+    ...AMOUNTS.map(([name, unit]) => limit.max?.[name] !== undefined && `${limit.max[name]} ${unit}`),
+    limit.perSession && "each session by itself",
+    limit.mode === "report" && "only reports",
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+/**
+ * Returns a function that reads the present version of the limits. It fails once for each change that somebody else
+ * has made to this limit. A change of another limit is no conflict.
+ * @param {Partial<Limit>} limit
+ */
+function useVersion(limit) {
+  const [seen, setSeen] = useState(settings(limit));
+  return async (/** @type {string} */ name) => {
+    const { limits, version } = await call("limits", { of: "" });
+    const stored = limits.find((each) => each.name === name.trim());
+    if (!limit.name && stored) throw new Error("A limit with this name exists already.");
+    if (settings(stored) === seen) return version;
+    setSeen(settings(stored));
+    throw new Error(
+      visible(
+        `Somebody else has changed this limit. It is now: ${settings(stored)}. To go on, press the button again.`,
+      ),
+    );
+  };
+}
+
+/** @param {{address: string}} props */
+function SessionsAt({ address }) {
+  const { value } = useCall("session-list", { after: "0x0", limited: false, text: `ip:${address}` }, 0);
+  const count = value?.sessions.filter((each) => each.identities.includes(`ip:${address}`)).length ?? 0;
+  const now = value
+    ? ` It has ${value.next || !value.complete ? "at least " : ""}${plural(count, "session")} now.`
+    : "";
+  return notice("warn", `A limit for ${visible(address)} applies to every client at that address.${now}`);
+}
 
 /** @param {LimitProps} props */
-function LimitDialog({ limit, report, close, done }) {
+function LimitDialog({ limit, close, done }) {
+  const version = useVersion(limit);
   /** @param {Record<string, string>} values */
   async function submit({ name, perSession, onlyReport, ...typed }) {
-    if (!limit.name && report.limits.some((each) => each.name === name))
-      throw new Error("A limit with this name exists already.");
     const fields = Object.entries({ ...typed, per: perSession && "session", mode: onlyReport && "report" }).filter(
-      ([, value]) => value,
+      ([, value]) => value?.trim(),
     );
-    await call("set-limit", { name, fields: Object.fromEntries(fields), version: report.version });
+    await call("set-limit", { name, fields: Object.fromEntries(fields), version: await version(name) });
     done();
   }
   return h(
@@ -142,6 +200,7 @@ function LimitDialog({ limit, report, close, done }) {
         field(capitalize(name), input({ name, placeholder: `any, or ${example}`, defaultValue: limit[name] ?? "" })),
       ),
     ),
+    !limit.name && limit.address && h(SessionsAt, { address: limit.address }),
     fieldset(
       "",
       legend("", "At most, on each server"),
@@ -158,8 +217,10 @@ function LimitDialog({ limit, report, close, done }) {
 }
 
 /** @param {LimitProps} props */
-function RemoveDialog({ limit: { name = "" }, report, close, done }) {
-  const submit = () => call("remove-limit", { name, version: report.version }).then(done);
+function RemoveDialog({ limit, close, done }) {
+  const { name = "" } = limit;
+  const version = useVersion(limit);
+  const submit = async () => call("remove-limit", { name, version: await version(name) }).then(done);
   return h(
     Dialog,
     { title: `Remove the limit ${name}?`, action: "Remove", danger: true, submit, close },

@@ -3,7 +3,7 @@
 import { h } from "preact";
 import { call, useCall } from "../api.js";
 import { link } from "../route.js";
-import { Dialog, useDialog } from "../ui/form.js";
+import { Dialog, openDialog } from "../ui/form.js";
 import { brief, capitalize, duration, plural, visible } from "../ui/format.js";
 import { card, empty, facts, loaded } from "../ui/parts.js";
 import { a, button, details, div, p, span, summary } from "../ui/tags.js";
@@ -37,7 +37,6 @@ function limitLink(selector) {
 /** @param {{session: string, write: boolean, all: Children}} props */
 function SessionCard({ session, write, all }) {
   const result = useCall("sessions", { of: `/${session}` }, 2000);
-  const [shownDialog, open] = useDialog();
   const client = result.value;
   /** @param {"disconnect" | "expire"} name @param {string} effect */
   function confirmedButton(name, effect) {
@@ -46,7 +45,7 @@ function SessionCard({ session, write, all }) {
     return button(
       {
         onClick: () =>
-          open((close) =>
+          openDialog((close) =>
             h(Dialog, { title: `${action} session ${session}?`, action, danger: true, submit, close }, p("", effect)),
           ),
       },
@@ -63,14 +62,11 @@ function SessionCard({ session, write, all }) {
       ),
       client.address && limitLink(selectorOf(client)),
     ];
-  return [
-    card(
-      `Session ${visible(session)}`,
-      [all, actions],
-      result.error?.code === "NONODE" ? empty("This session has ended") : loaded(result, sessionFacts),
-    ),
-    shownDialog,
-  ];
+  return card(
+    `Session ${visible(session)}`,
+    [all, actions],
+    result.error?.code === "NONODE" ? empty("This session has ended") : loaded(result, sessionFacts),
+  );
 }
 
 /**

@@ -1,9 +1,9 @@
 import { h } from "preact";
 import { useRef } from "preact/hooks";
-import { useCall } from "../api.js";
+import { hasCode, useCall } from "../api.js";
 import { link } from "../route.js";
-import { brief, decimal, size } from "../ui/format.js";
-import { card, choices, dataTable, facts, loaded, reportNotices } from "../ui/parts.js";
+import { brief, capitalize, decimal, size } from "../ui/format.js";
+import { card, choices, dataTable, facts, loaded, notice, reportNotices } from "../ui/parts.js";
 import { a, div, span } from "../ui/tags.js";
 import { barCell, clientCell } from "./cells.js";
 import { Selection } from "./selection.js";
@@ -17,11 +17,13 @@ const ROWS_MAX = 10;
  * @param {ViewProps} props
  */
 export function Traffic({ server, query }) {
-  const result = useCall("load", { of: (query.window ? "/recent" : "/now") + filterPath(query) }, 2000);
+  const { session, identity, path } = query;
+  const result = useCall("load", { of: query.window ? "/recent" : "/now", session, identity, path }, 2000);
   return [
     reportNotices(result),
-    result.error?.code !== "NOT_ADMINISTRATOR" && h(Selection, { server, query }),
+    !hasCode(result.error, "NOT_ADMINISTRATOR", "INVALID") && h(Selection, { server, query }),
     loaded(result, (report) => [
+      report.warning && notice("warn", capitalize(report.warning)),
       div(
         "row spread wide",
         facts("figures large", {
@@ -38,13 +40,6 @@ export function Traffic({ server, query }) {
       h(Tables, { report, query }),
     ]),
   ];
-}
-
-/** @param {ViewProps["query"]} query */
-function filterPath({ session, identity, path }) {
-  if (session) return `/session/${session}`;
-  if (identity) return `/identity/${identity}`;
-  return path && path !== "/" ? `/path${path}` : "";
 }
 
 /**

@@ -9,7 +9,7 @@ import { Chart, legend } from "./chart.js";
 import { findingsCard, TONES } from "./findings.js";
 import { MemberCard } from "./member.js";
 
-const PAUSE_MILLIS = 500;
+const PERIOD_MILLIS = 500;
 
 /** Nothing is green by an older call. With the server's cache, that makes two seconds. */
 const RECENT_MILLIS = 1750;
@@ -19,7 +19,7 @@ const SAME_EVENT_MILLIS = 5000;
 
 /** @param {ViewProps} props */
 export function Overview({ server }) {
-  const result = useCall("overview", {}, PAUSE_MILLIS);
+  const result = useCall("overview", {}, PERIOD_MILLIS);
   const recent = useRecent(result.asked);
   // A call of its own, because a silent member delays it.
   const outlook = useCall("outlook", {}, 2000);

@@ -1,27 +1,62 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { ApiError, call } from "../api.js";
-import { checkbox, Dialog } from "../ui/form.js";
-import { brief } from "../ui/format.js";
-import { button, div, input, p } from "../ui/tags.js";
+import { call, hasCode } from "../api.js";
+import { checkbox, Dialog, openDialog } from "../ui/form.js";
+import { brief, visible } from "../ui/format.js";
+import { badge, dataTable, notice } from "../ui/parts.js";
+import { button, div, input, p, span } from "../ui/tags.js";
 
 /** In the order of their bits. */
-export const PERMISSIONS = ["read", "write", "create", "delete", "admin"];
+const PERMISSIONS = ["read", "write", "create", "delete", "admin"];
 
 /** @typedef {{identity: string, perms: number, stored?: AclEntry}} Row `stored` until the user edits the identity */
 
-/** @param {import("./dialogs.js").ChangeProps} props */
-export function AclDialog({ znode: { path, stat, acl }, close, done }) {
+/** @param {AclEntry[]} acl */
+export const aclTable = (acl) =>
+  dataTable(acl, "The ACL is empty", [
+    ["Identity", (entry) => visible(`${entry.scheme}:${entry.id}`), "mono"],
+    [
+      "Permissions",
+      (entry) =>
+        span(
+          "row",
+          PERMISSIONS.filter((_, bit) => entry.perms & (1 << bit)).map((name) => badge("plain", name)),
+        ),
+    ],
+  ]);
+
+/**
+ * The button for a znode that the user may not read. The permission admin is enough to repair its ACL.
+ * @param {{path: string, done: () => void}} props
+ */
+export function UnreadableAcl({ path, done }) {
+  const [problem, setProblem] = useState("");
+  const onClick = () =>
+    call("acl", { path }).then(
+      (znode) => openDialog((close) => h(AclDialog, { znode, close, done })),
+      (error) => setProblem(hasCode(error, "NOAUTH") ? "You need the permission admin for that." : error.message),
+    );
+  return [problem && notice("bad", problem), button({ onClick }, "Edit ACL")];
+}
+
+/**
+ * After a conflict it keeps the user's entries, and shows the other client's ACL.
+ * @param {{znode: ZnodeAcl, close: () => void, done: () => void}} props
+ */
+export function AclDialog({ znode, close, done }) {
+  const [newer, setNewer] = useState(/** @type {ZnodeAcl | null} */ (null));
+  const { path, stat, acl } = newer ?? znode;
   const [rows, setRows] = useState(
     /** @type {Row[]} */ (
       acl.map((stored) => ({ identity: `${stored.scheme}:${stored.id}`, perms: stored.perms, stored }))
     ),
   );
-  const [losesAccess, setLosesAccess] = useState(false);
+  // After a warning, the text of the button that confirms it.
+  const [confirmation, setConfirmation] = useState("");
   /** @param {Row[]} next */
   function change(next) {
     setRows(next);
-    setLosesAccess(false);
+    setConfirmation("");
   }
   async function submit() {
     if (rows.length === 0) throw new Error("An ACL needs at least one entry.");
@@ -31,10 +66,12 @@ export function AclDialog({ znode: { path, stat, acl }, close, done }) {
         acl: rows.map(entry),
         czxid: stat.czxid,
         aversion: stat.aversion,
-        giveUpAccess: losesAccess,
+        confirmed: Boolean(confirmation),
       });
     } catch (error) {
-      setLosesAccess(error instanceof ApiError && error.code === "LOSES_ACCESS");
+      if (hasCode(error, "LOSES_ACCESS")) setConfirmation("Save and lose access");
+      if (hasCode(error, "DOUBTFUL")) setConfirmation("Save anyway");
+      if (hasCode(error, "BADVERSION")) setNewer(await call("acl", { path }));
       throw error;
     }
     done();
@@ -43,8 +80,8 @@ export function AclDialog({ znode: { path, stat, acl }, close, done }) {
     Dialog,
     {
       title: `ACL of ${brief(path)}`,
-      action: losesAccess ? "Save and lose access" : "Save",
-      danger: losesAccess,
+      action: confirmation || (newer ? "Overwrite the ACL" : "Save"),
+      danger: Boolean(confirmation || newer),
       submit,
       close,
     },
@@ -55,6 +92,7 @@ export function AclDialog({ znode: { path, stat, acl }, close, done }) {
       "row",
       button({ type: "button", onClick: () => change([...rows, { identity: "", perms: 1 }]) }, "Add an entry"),
     ),
+    newer && div("field", span("", "Now on the server"), aclTable(newer.acl)),
     p(
       "muted",
       "Examples: world:anyone, sasl:bob, ip:10.0.0.0/8, x509:CN=bob, digest:bob:HASH. auth: stands for your own logins. Children keep their ACLs.",
@@ -86,15 +124,5 @@ function entryFields(row, name, replace) {
   );
 }
 
-/** @param {Row} row @returns {AclEntry} */
-function entry({ identity, perms, stored }) {
-  if (stored) return { ...stored, perms };
-  const [, scheme, id] = /^([^:]+):(.*)$/.exec(identity.trim()) ?? [];
-  if (!scheme) throw new Error("Write each identity as scheme:id, such as sasl:bob.");
-  // The server would store a password as if it were a hash, and admit nobody.
-  if (scheme === "digest" && !/^[^:]*:(?:[A-Za-z0-9+/=]{4}){6,}$/.test(id))
-    throw new Error(
-      "A digest entry needs the hash, not the password: printf USER:PASSWORD | openssl sha1 -binary | base64",
-    );
-  return { scheme, id, perms };
-}
+/** @param {Row} row */
+const entry = ({ identity, perms, stored }) => (stored ? { ...stored, perms } : { identity, perms });

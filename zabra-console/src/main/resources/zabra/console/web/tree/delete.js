@@ -12,14 +12,21 @@ import { parentPath } from "./paths.js";
  * Deletes a znode and its subtree, but never more znodes than the user has confirmed.
  * @param {import("./dialogs.js").ChangeProps} props
  */
-export function DeleteDialog({ znode: { path, stat, descendants }, close, done }) {
-  const [below, setBelow] = useState(descendants);
+export function DeleteDialog({ znode, close, done }) {
+  const { path } = znode;
+  const [stat, setStat] = useState(znode.stat);
+  const [below, setBelow] = useState(znode.descendants);
   const [deleted, setDeleted] = useState(0);
   const [sure, setSure] = useState(false);
   const cancelled = useCancelled();
   async function deleteAll() {
     for (let expected = below; expected > 0 && !cancelled.current; ) {
-      const step = await call("delete-below", { path, mzxid: stat.mzxid, expected });
+      const step = await call("delete-below", {
+        path,
+        mzxid: stat.mzxid,
+        expected,
+        continued: expected < below || undefined,
+      });
       expected = step.deleted && expected - step.deleted;
       setBelow(expected);
       setDeleted((count) => count + step.deleted);
@@ -33,10 +40,13 @@ export function DeleteDialog({ znode: { path, stat, descendants }, close, done }
     try {
       await deleteAll();
     } catch (error) {
-      // The new count needs a new confirmation.
+      // The new count or version needs a new confirmation.
       setSure(false);
       await call("get", { path }).then(
-        (now) => setBelow(now.descendants),
+        (now) => {
+          setStat(now.stat);
+          setBelow(now.descendants);
+        },
         () => {},
       );
       throw error;
@@ -50,6 +60,7 @@ export function DeleteDialog({ znode: { path, stat, descendants }, close, done }
       title: below ? "Delete this subtree?" : "Delete this znode?",
       action: below ? `Delete ${plural(below + 1, "znode")}` : "Delete",
       danger: true,
+      disposable: true,
       submit,
       close,
     },
@@ -64,5 +75,23 @@ export function DeleteDialog({ znode: { path, stat, descendants }, close, done }
       checkbox(`Also delete the ${plural(below, "znode")} below it`, { checked: sure, onChange: () => setSure(!sure) }),
     ],
     deleted > 0 && p({ role: "status" }, `Deleted so far: ${plural(deleted, "znode")}.`),
+  );
+}
+
+/**
+ * Deletes a znode that the user may not read. That needs only the permission delete on its parent.
+ * @param {{path: string, close: () => void, done: () => void}} props
+ */
+export function DeleteUnreadable({ path, close, done }) {
+  async function submit() {
+    await call("delete", { path });
+    location.assign(link("tree", { path: parentPath(path) }));
+    done();
+  }
+  return h(
+    Dialog,
+    { title: "Delete this znode?", action: "Delete", danger: true, submit, close },
+    p("mono", brief(path, 300)),
+    notice("warn", "You may not read it, so the console cannot show its data or its owner."),
   );
 }

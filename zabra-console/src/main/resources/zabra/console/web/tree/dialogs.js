@@ -2,14 +2,15 @@
 
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { ApiError, call } from "../api.js";
+import { call, hasCode } from "../api.js";
 import { link } from "../route.js";
 import { checkbox, Dialog, field } from "../ui/form.js";
-import { brief, visible } from "../ui/format.js";
+import { brief, size, visible } from "../ui/format.js";
 import { badge, notice } from "../ui/parts.js";
 import { div, input, option, p, pre, select, span, textarea } from "../ui/tags.js";
 import { asText, draftBytes, fromBase64, hexDraft, isJson, textDraft, toBase64, toHex } from "./data.js";
 import { childPath } from "./paths.js";
+import { isCut } from "./value.js";
 
 /** @typedef {{znode: Znode, close: () => void, done: () => void}} ChangeProps */
 
@@ -65,7 +66,7 @@ export function EditDialog({ znode, close, done }) {
     try {
       await call("set", { path, data: encode(values), mzxid: stat.mzxid });
     } catch (error) {
-      if (error instanceof ApiError && error.code === "BADVERSION") setNewer(await call("get", { path }));
+      if (hasCode(error, "BADVERSION")) setNewer(await call("get", { path }));
       throw error;
     }
     done();
@@ -85,7 +86,8 @@ export function EditDialog({ znode, close, done }) {
       ? div(
           "field",
           span("", `Version ${stat.version}, now on the server`),
-          pre("data", visible(asText(theirs) ?? toHex(theirs))),
+          pre("data", visible(asText(theirs, isCut(newer)) ?? toHex(theirs))),
+          isCut(newer) && span("", `These are the first ${size(theirs.length)} of ${size(stat.bytes)}.`),
         )
       : p("muted", `The server saves this only if the znode still has version ${stat.version}.`),
   );

@@ -26,14 +26,17 @@ export function ExportDialog({ znode: { path }, close }) {
     let bytes = 0;
     let piece = await call("export", { path });
     for (;;) {
-      if (cancelled.current) return;
       const data = fromBase64(piece.data);
       pieces.push(data);
       bytes += data.length;
+      const { ticket } = piece;
+      // The server has few places for exports.
+      if (ticket && (cancelled.current || bytes > FILE_BYTES_MAX)) call("export-end", { ticket }).catch(() => {});
+      if (cancelled.current) return;
       if (bytes > FILE_BYTES_MAX) throw new Error(`The file would exceed ${size(FILE_BYTES_MAX)}. Use zabra export.`);
       setRead(piece.znodes);
-      if (piece.ticket === null) break;
-      piece = await call("export-next", { ticket: piece.ticket });
+      if (ticket === null) break;
+      piece = await call("export-next", { ticket });
     }
     if (piece.instant) return save(pieces);
     setChanged(pieces);

@@ -3,15 +3,15 @@
 
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { useCall } from "../api.js";
+import { hasCode, useCall } from "../api.js";
 import { link } from "../route.js";
-import { useDialog } from "../ui/form.js";
+import { openDialog } from "../ui/form.js";
 import { brief } from "../ui/format.js";
 import { loaded, staleNotice } from "../ui/parts.js";
 import { a, button, div, h1, span } from "../ui/tags.js";
-import { AclDialog } from "./acl.js";
+import { AclDialog, UnreadableAcl } from "./acl.js";
 import { ChildList } from "./children.js";
-import { DeleteDialog } from "./delete.js";
+import { DeleteDialog, DeleteUnreadable } from "./delete.js";
 import { CreateDialog, EditDialog } from "./dialogs.js";
 import { ExportDialog } from "./export.js";
 import { nameOf, parentPath } from "./paths.js";
@@ -24,7 +24,6 @@ const CRUMBS_MAX = 8;
 export function Tree({ server, user, query }) {
   const path = query.path ?? "/";
   const result = useCall("get", { path }, 3000);
-  const [shownDialog, open] = useDialog();
   const [changes, setChanges] = useState(0);
   const done = () => {
     result.reload();
@@ -39,27 +38,34 @@ export function Tree({ server, user, query }) {
     div(
       "row spread toolbar",
       breadcrumbs(path),
+      server.write &&
+        hasCode(result.error, "NOAUTH") &&
+        div(
+          "row",
+          h(UnreadableAcl, { key: path, path, done }),
+          button({ onClick: () => openDialog((close) => h(DeleteUnreadable, { path, close, done })) }, "Delete"),
+        ),
       znode &&
         div(
           "row",
-          button({ onClick: () => open((close) => h(ExportDialog, { znode, close })) }, "Export"),
+          button({ onClick: () => openDialog((close) => h(ExportDialog, { znode, close })) }, "Export"),
           server.write && [
             button(
               {
                 disabled: Boolean(znode.stat.owner),
-                onClick: () => open((close) => h(CreateDialog, { znode, user, close, done })),
+                onClick: () => openDialog((close) => h(CreateDialog, { znode, user, close, done })),
               },
               "New child",
             ),
             button(
-              { disabled: isCut(znode), onClick: () => open((close) => h(EditDialog, { znode, close, done })) },
+              { disabled: isCut(znode), onClick: () => openDialog((close) => h(EditDialog, { znode, close, done })) },
               "Edit",
             ),
-            button({ onClick: () => open((close) => h(AclDialog, { znode, close, done })) }, "Edit ACL"),
+            button({ onClick: () => openDialog((close) => h(AclDialog, { znode, close, done })) }, "Edit ACL"),
             button(
               {
                 disabled: path === "/" || path === "/zookeeper",
-                onClick: () => open((close) => h(DeleteDialog, { znode, close, done })),
+                onClick: () => openDialog((close) => h(DeleteDialog, { znode, close, done })),
               },
               "Delete",
             ),
@@ -74,7 +80,6 @@ export function Tree({ server, user, query }) {
         loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),
       ),
     ),
-    shownDialog,
   ];
 }
 

@@ -2,10 +2,10 @@ import { h } from "preact";
 import { useCall } from "../api.js";
 import { clientCell } from "../load/cells.js";
 import { link } from "../route.js";
-import { dateTime, moment, plural, visible, whole } from "../ui/format.js";
+import { dateTime, moment, plural, whole } from "../ui/format.js";
 import { badge, card, dataTable, facts, loaded, reportNotices } from "../ui/parts.js";
 import { a, span } from "../ui/tags.js";
-import { PERMISSIONS } from "./acl.js";
+import { aclTable } from "./acl.js";
 import { DataCard } from "./value.js";
 
 /** @param {{znode: Znode, query: ViewProps["query"]}} props */
@@ -29,21 +29,7 @@ export function ZnodeDetails({ znode, query }) {
         ...(stat.owner && { "Owner session": span("mono", stat.owner) }),
       }),
     ),
-    card(
-      "ACL",
-      null,
-      dataTable(znode.acl, "The ACL is empty", [
-        ["Identity", (entry) => visible(`${entry.scheme}:${entry.id}`), "mono"],
-        [
-          "Permissions",
-          (entry) =>
-            span(
-              "row",
-              PERMISSIONS.filter((_, bit) => entry.perms & (1 << bit)).map((name) => badge("plain", name)),
-            ),
-        ],
-      ]),
-    ),
+    card("ACL", null, aclTable(znode.acl)),
     h(Watchers, { path: znode.path }),
   ];
 }

@@ -58,8 +58,8 @@ export const visible = (text) =>
   text.replace(/(?![\n\t])[\p{Cc}\p{Cf}]/gu, (found) => `\\u${found.codePointAt(0)?.toString(16).padStart(4, "0")}`);
 
 /**
- * Like {@link visible}, without the middle of a text that would fill the screen.
+ * Like {@link visible}, without the middle of a text that would fill the screen. A space at its end is an escape, too.
  * @param {string} text
  */
 export const brief = (text, max = 120) =>
-  visible(text.length > max ? `${text.slice(0, max / 2)}…${text.slice(-max / 2)}` : text);
+  visible(text.length > max ? `${text.slice(0, max / 2)}…${text.slice(-max / 2)}` : text).replace(/ $/, "\\u0020");

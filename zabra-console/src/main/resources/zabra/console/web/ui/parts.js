@@ -5,6 +5,7 @@ import { visible } from "./format.js";
 import { icon } from "./icon.js";
 import {
   a,
+  button,
   dd,
   div,
   dl,
@@ -35,6 +36,19 @@ export function card(title, aside, ...content) {
 
 /** @param {Tone} tone @param {string} text */
 export const badge = (tone, text) => span(`badge ${tone}`, text);
+
+/**
+ * A badge that shows its reason at a click, a tap or a key.
+ * @param {string} text
+ * @param {string} reason
+ */
+export function explainedBadge(text, reason) {
+  const id = text.replaceAll(" ", "-");
+  return [
+    button({ class: "badge", popovertarget: id }, text),
+    div({ id, class: "card note", popover: "auto" }, reason),
+  ];
+}
 
 /** @param {Tone} tone @param {string} text @param {Children} [actions] */
 export const notice = (tone, text, actions) => div({ class: `notice ${tone}`, role: "alert" }, span("", text), actions);
