@@ -134,8 +134,13 @@ final class ReplicaTurnTest {
         }
         client.connection.onClosed();
         harness.run();
-        assertThat(ReachableArrays.totalLength(harness.peer.watches())).isGreaterThan(20_000);
         harness.pass(100);
+        assertThat(ReachableArrays.totalLength(harness.peer.watches()))
+                .as("after the first slices")
+                .isGreaterThan(20_000);
+        for (int i = 0; i < 20; i++) {
+            harness.pass(2);
+        }
         assertThat(ReachableArrays.totalLength(harness.peer.watches())).isLessThan(5_000);
     }
 
