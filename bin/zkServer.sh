@@ -84,8 +84,8 @@ own_line() {
 # true where they need TLS.
 address() {
     local line plain secure=""
-    port=$(setting clientPort)
-    host=$(setting clientPortAddress)
+    port=${ZABRA_SET_CLIENTPORT:-$(setting clientPort)}
+    host=${ZABRA_SET_CLIENTPORTADDRESS:-$(setting clientPortAddress)}
     ssl=false
     if [ -z "$port" ]; then
         [[ "$(own_line);;" =~ ^[^\;]*\;([^\;]*)\;([^\;]*) ]]
@@ -108,9 +108,9 @@ address() {
     case $host in '' | 0.0.0.0) host=localhost ;; esac
 }
 
-# is_open: whether something listens at this address.
+# is_open: whether something listens at this address. Bash takes an IPv6 address only without its brackets.
 # shellcheck disable=SC2016
-is_open() { within 1 "$BASH" -p -c ': <"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null; }
+is_open() { within 1 "$BASH" -p -c ': <"/dev/tcp/$0/$1"' "${host//[][]/}" "$port" 2>/dev/null; }
 
 # has_ended PID: an ended process keeps its number until its parent collects it. In a container that may never happen.
 has_ended() {
@@ -269,7 +269,7 @@ jvm_problem() {
 # What a server answers to srvr at HOST PORT, or Bash's error.
 srvr() {
     # shellcheck disable=SC2016
-    LC_ALL=C within 10 "$BASH" -p -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "$1" "$2" 2>&1
+    LC_ALL=C within 10 "$BASH" -p -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "${1//[][]/}" "$2" 2>&1
 }
 
 # secure_srvr FLAGS: the same with TLS, whatever the user's flags say.

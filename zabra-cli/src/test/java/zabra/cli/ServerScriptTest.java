@@ -405,6 +405,25 @@ final class ServerScriptTest {
         assertThat(gone.said()).endsWith("Error contacting service. It is probably not running.\n");
     }
 
+    /** A start waits for the same address. */
+    @ParameterizedTest
+    @CsvSource({
+        "clientPort=1, export ZABRA_SET_CLIENTPORT=PORT ZABRA_SET_CLIENTPORTADDRESS=127.0.0.1",
+        "server.1=localhost:1:2;[127.0.0.1]:PORT, ''"
+    })
+    void findsAnAddressInAVariableOrInBrackets(String line, String variables) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
+            String port = Integer.toString(server.getLocalPort());
+            Thread answering = Thread.ofVirtual().start(() -> answer(server));
+            configure(line.replace("PORT", port));
+            Files.writeString(Files.createDirectory(data).resolve("myid"), "1\n");
+            Files.writeString(
+                    home.resolve("conf/java.env"), variables.replace("=PORT", "=" + port));
+            assertThat(run("status").said()).endsWith("Mode: follower\n");
+            answering.join();
+        }
+    }
+
     private static void answer(ServerSocket server) {
         try (Socket client = server.accept()) {
             assertThat(client.getInputStream().readNBytes(4)).asString().isEqualTo("srvr");
