@@ -122,12 +122,14 @@ has_hidden_flags() {
     [[ $own == *[\"\']* || " $own ${more[*]:-}" =~ [[:space:]](@|-XX:VMOptionsFile=|-XX:Flags=|-Dcom.sun.management.config.file=) ]]
 }
 
-# collect_flags COMMAND
+# collect_flags COMMAND ARGUMENT...
 collect_flags() {
-    local variable
+    local variable kind=$1
+    # Without --to, a backup writes to standard output, and a GC log would damage the archive.
+    [[ $1 != backup || " $* " == *" --to"[\ =]* ]] || kind=archive
     known_flags JVMFLAGS
     more=(${words[@]+"${words[@]}"})
-    case $1 in
+    case $kind in
         # These run for long, so their JVMFLAGS may be meant for them. A check drops its flags below.
         server | check | dev | aot | bench | simulate | backup) ;;
         *)

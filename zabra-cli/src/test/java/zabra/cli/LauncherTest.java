@@ -176,6 +176,14 @@ final class LauncherTest {
     }
 
     @Test
+    void noGcLogGoesIntoAnArchive() throws Exception {
+        environment.put("JVMFLAGS", "-Xlog:gc -Xmx1g");
+        assertThat(run("backup", "data").lines()).contains("-Xmx1g").doesNotContain("-Xlog:gc");
+        assertThat(run("backup", "data", "--to", "store").lines()).contains("-Xlog:gc");
+        assertThat(run("backup", "--to=store", "data").lines()).contains("-Xlog:gc");
+    }
+
+    @Test
     void flagsMayStandOnSeveralLinesAndTheServersComeLast() throws Exception {
         environment.put("JVMFLAGS", "-Da=1\n  -Db=2\n");
         environment.put("SERVER_JVMFLAGS", "-Da=3");

@@ -173,6 +173,16 @@ final class TravelledFilesTest {
         server.run(0, "verify ~/mixed");
     }
 
+    /** The JVM and nohup print before the command runs. */
+    @Test
+    void aBackupRefusesAFileThatIsNotEmpty() throws Exception {
+        assertThat(shell("{ echo text >&2; $ZABRA backup data; } > late 2>&1").code()).isEqualTo(2);
+        assertThat(home.resolve("late")).content().contains("is not empty").doesNotContain("PK");
+
+        assertThat(shell("cp zip appended; $ZABRA backup data >> appended").code()).isEqualTo(2);
+        assertThat(home.resolve("appended")).hasBinaryContent(archive);
+    }
+
     @Test
     void aWorkingDirectoryThatTheLocaleCannotNameIsNamed() throws Exception {
         String there =

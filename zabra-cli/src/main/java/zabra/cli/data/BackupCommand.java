@@ -93,9 +93,14 @@ public final class BackupCommand extends Subcommand {
                     "Standard output is a terminal, which would damage the archive. Add >"
                             + " backup.zip. With kubectl exec, docker exec or ssh, leave out -t");
         }
+        if (out instanceof StandardOutput standard && standard.followsOtherBytes()) {
+            throw report.usage(
+                    "The output file is not empty, so no restore would find the archive. Use >"
+                            + " instead of >>. Leave out 2>&1, and JVM flags that print");
+        }
         BackupKeys keys = key.keys();
         if (!keys.isEmpty()) {
-            // An encrypted archive cannot even have the summary after its end.
+            // The summary follows the archive. That harms no zip file, but breaks the decryption.
             refuseTextInArchive();
         }
         if (out instanceof StandardOutput standard && !standard.closeToOthers()) {

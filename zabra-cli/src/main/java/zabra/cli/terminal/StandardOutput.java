@@ -16,7 +16,7 @@ import zabra.storage.FileAccess;
 public final class StandardOutput extends OutputStream {
     private static final Path FILE = Path.of("/dev/stdout");
 
-    private final OutputStream out = new FileOutputStream(FileDescriptor.out);
+    private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
     private final Consumer<String> complaint;
     private volatile IOException failure;
     private volatile boolean lost;
@@ -79,6 +79,11 @@ public final class StandardOutput extends OutputStream {
         } catch (IOException notPermitted) {
             return false;
         }
+    }
+
+    /** Whether the output is a file, and the next write would come after other bytes. */
+    public boolean followsOtherBytes() throws IOException {
+        return Files.isRegularFile(FILE) && out.getChannel().position() > 0;
     }
 
     /** Whether standard error goes into the same file or pipe. {@code /dev/null} does not count. */
