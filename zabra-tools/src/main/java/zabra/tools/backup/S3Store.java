@@ -41,7 +41,9 @@ final class S3Store implements ObjectStore {
         sorted.finish();
     }
 
-    /** It tries one object of each such class, because some stores serve these classes at once. */
+    /**
+     * Reads one object of each archive class, because some stores can still return such objects.
+     */
     @Override
     public Optional<String> findArchived(String series) throws IOException {
         Map<String, String> keyOfClass = new HashMap<>();

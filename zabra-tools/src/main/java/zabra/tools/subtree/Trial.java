@@ -36,7 +36,7 @@ final class Trial implements Step.Visitor {
      */
     private record Write(Operation operation, boolean getsRight) {}
 
-    /** A znode that the plan creates, or whose ACL it changes. Then {@code create} is null. */
+    /** A znode that the plan creates. {@code create} is null if the plan only changes the ACL. */
     private record Ancestor(String path, Write create) {}
 
     private final ZabraClient client;
@@ -45,7 +45,9 @@ final class Trial implements Step.Visitor {
     private final List<Write> batch = new ArrayList<>();
     private long bytes;
 
-    /** Whether the plan deletes or replaces data. A quota does not see that in a trial. */
+    /**
+     * Whether the plan deletes or replaces data. The trial cannot count the room that this frees.
+     */
     private boolean mayHaveRoom;
 
     /** The largest write that needs a multi of its own; null without one. */
@@ -161,7 +163,7 @@ final class Trial implements Step.Visitor {
         bytes += more;
     }
 
-    /** In a very deep tree they would fill the request. The znodes below then stay untried. */
+    /** Leaves out the ancestors that would fill the request. Their descendants stay untried. */
     private void addAncestors() {
         for (Ancestor ancestor : ancestors) {
             if (ancestor.create() != null && bytes < StepWriter.BYTES_MAX / 2) {
@@ -216,7 +218,7 @@ final class Trial implements Step.Visitor {
         }
     }
 
-    /** Sends a request that is as long as the real one. A server closes the connection, or not. */
+    /** Sends a request of the real length. A server closes the connection if that is too long. */
     private boolean takesSize(Step step) throws IOException, InterruptedException {
         String path = step.path();
         long filling = requestBytes(step) - CHECK_BYTES - 2L * JuteWriter.utf8Length(path);

@@ -57,7 +57,7 @@ public record TreeReports(Peer peer, SessionControl sessions) {
                 .toList();
     }
 
-    /** Whether the znode exists. A server that is loading its tree cannot deny that. */
+    /** Whether the znode exists. Also true while the server loads its tree. */
     public boolean mayHave(String path) {
         return peer.readTree(tree -> tree.isUnloaded() || tree.find(path, new ZnodeView()));
     }

@@ -28,7 +28,9 @@ public final class CopiedJars {
         this.atStart = atStart;
     }
 
-    /** Returns that state, but each jar with its old content has its old stamp. */
+    /**
+     * Copies {@code now}, and gives each jar whose content is unchanged its stamp from the start.
+     */
     public synchronized ProgramFiles ignoreIn(ProgramFiles now) {
         Map<Path, String> stamps = new TreeMap<>(now.stamps());
         stamps.replaceAll((file, stamp) ->
