@@ -65,7 +65,10 @@ record CheckedExport(
                 : TreeOrder.compare(previous, path) < 0 && Paths.isIn(previous, Paths.parent(path));
     }
 
-    /** The stream of znodes fails at a path that occurs twice, or whose parent is missing. */
+    /**
+     * The stream of znodes fails at a path that occurs twice, or whose parent is missing or
+     * ephemeral.
+     */
     void read(Reader taker) throws IOException, InterruptedException {
         try (ExportReader reader = new ExportReader(file, name);
                 SortedRuns<Line> runs =
@@ -77,7 +80,32 @@ record CheckedExport(
                                                 .writeString(line.path())
                                                 .writeString(line.json()),
                                 in -> new Line(in.readInt(), in.readString(), in.readString()))) {
-            taker.read(isInOrder ? reader : new Sorted(sort(reader, runs)));
+            taker.read(new WithParents(isInOrder ? reader : new Sorted(sort(reader, runs))));
+        }
+    }
+
+    /** Fails at a child of an ephemeral. In tree order, the first child follows its parent. */
+    private final class WithParents implements Nodes {
+        private final Nodes nodes;
+        private Node previous;
+
+        WithParents(Nodes nodes) {
+            this.nodes = nodes;
+        }
+
+        @Override
+        public Node next() throws IOException, InterruptedException {
+            Node node = nodes.next();
+            if (node != null
+                    && previous != null
+                    && previous.isEphemeral()
+                    && Paths.isIn(node.path(), previous.path())) {
+                throw new IOException(
+                        "%s: %s is ephemeral, so it cannot have the child %s"
+                                .formatted(name, previous.path(), node.path()));
+            }
+            previous = node;
+            return node;
         }
     }
 

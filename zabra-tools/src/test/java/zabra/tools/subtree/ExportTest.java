@@ -194,6 +194,15 @@ final class ExportTest {
     }
 
     @Test
+    void aChildOfAnEphemeralIsRefusedInThePlan() {
+        String text = edited().replaceFirst("(\"/app/a\",.*)persistent", "$1ephemeral");
+        assertThatIOException()
+                .isThrownBy(() -> planImport(text.getBytes(UTF_8), "/none"))
+                .withMessageEndingWith(
+                        "/app/a is ephemeral, so it cannot have the child /app/a/binary");
+    }
+
+    @Test
     void whatAnEditorHasSavedReadsLikeTheExport() throws IOException {
         List<Node> expected = read(whole);
         for (int seed = 0; seed < 200; seed++) {

@@ -6,11 +6,11 @@ import java.util.Optional;
 import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
-import zabra.peer.exchange.ClientHandle;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.tenant.ActiveLimit;
 import zabra.peer.tenant.Resource;
 import zabra.tree.Ranked;
+import zabra.tree.watch.Watcher;
 
 /** Compares the watches and ephemerals of this server's clients with their limits. Any thread. */
 record SessionCapacity(Peer peer, ClientListener listener) {
@@ -28,16 +28,14 @@ record SessionCapacity(Peer peer, ClientListener listener) {
                             session.amount(),
                             requestBytesMax));
         }
-        if (peer.watches().largest() instanceof ClientHandle largest) {
-            // The public warning names the address. With the id, a stranger could take the session.
+        Watcher largest = peer.watches().largest();
+        if (largest != null) {
             all.add(
                     new Usage(
                             CapacityKind.WATCH_MEMORY,
                             Usage.session(largest.sessionId()),
                             peer.watches().heapBytes(),
-                            peer.budget().of(MemoryKind.WATCHES).max(),
-                            "The watches, of which the client %s has the most,"
-                                    .formatted(largest.info().address())));
+                            peer.budget().of(MemoryKind.WATCHES).max()));
         }
         for (ActiveLimit limit : peer.limits().current().limits()) {
             tenant(limit, Resource.EPHEMERALS, CapacityKind.TENANT_EPHEMERALS).ifPresent(all::add);

@@ -1,7 +1,7 @@
 package zabra.server.telemetry.status;
 
 /**
- * A limit that is near. It names no path, session or directory, so anybody may see it.
+ * A limit that is near. It names no path, session, directory or certificate, so anybody may see it.
  *
  * @param kind such as {@code znodeSize}
  * @param share how much of the limit is used; above 1 if it is exceeded
