@@ -56,6 +56,7 @@ final class LimitReviewTest {
                     identity=digest:ann:her-password | change the password
                     identity=sasl:ann,bob            | not as a list
                     identity=x509:/O=Example/CN=ann  | Write x509:CN=ann,O=Example
+                    identity=sasl:bob:cdrwa          | Write sasl:bob
                     identity=sals:bob                | the scheme of sals:bob
                     identity=world:anyone            | The path /
                     address=10.0.0.7/8               | whole network

@@ -82,6 +82,7 @@ public record TypedIdentity(String scheme, String name) {
         }
         return invalidAddress()
                 .or(this::secretMistake)
+                .or(this::permissionsMistake)
                 .or(() -> IdentityMistakes.ofLogin(withoutSecret().id(), this::spelling));
     }
 
@@ -92,6 +93,14 @@ public record TypedIdentity(String scheme, String name) {
      */
     public Optional<String> mistakeInAcl(Set<Integer> hashBytes) {
         return invalidAddress().or(() -> IdentityMistakes.find(id(), hashBytes, this::spelling));
+    }
+
+    private Optional<String> permissionsMistake() {
+        return !hasSecret() && network().isEmpty() && name.matches(".+:[cdrwa]{1,5}")
+                ? Optional.of(
+                        "the name ends like the permissions of an ACL. Write "
+                                + spelling(name.substring(0, name.lastIndexOf(':'))))
+                : Optional.empty();
     }
 
     private Optional<String> invalidAddress() {
