@@ -152,7 +152,8 @@ has_started() {
     fi
 }
 
-serves() { [ -n "$port" ] && mode >/dev/null 2>&1; }
+# Uses the server's own certificate at once, because a refused attempt would put a warning into the server's log.
+serves() { [ -n "$port" ] && mode own >/dev/null 2>&1; }
 
 start() {
     local pid problem log old_bytes port host ssl free= started=
@@ -277,7 +278,7 @@ secure_srvr() {
     CLIENT_JVMFLAGS="$1 ${CLIENT_JVMFLAGS:-} -Dzookeeper.client.secure=true" "$ZOOBINDIR/zabra" ask srvr --server "$host:$port"
 }
 
-# Prints the line with the mode of the server at the `address`. Fails unless that server serves.
+# mode [own]: prints the line with the mode of the server at the `address`. Fails unless that server serves.
 mode() {
     local answer stores certificate
     if [ $ssl = true ]; then
@@ -285,9 +286,9 @@ mode() {
         stores=$(echo "${SERVER_JVMFLAGS:-}" | grep -oE -- '-Dzookeeper\.ssl\.(keyStore|trustStore|hostnameVerification)[^[:space:]]*')
         certificate=$(setting 'tls\.certificate')
         if [ -n "$stores" ]; then
-            answer=$(secure_srvr "" 2>/dev/null) || answer=$(secure_srvr "$stores")
+            answer=$([ $# = 0 ] && secure_srvr "" 2>/dev/null) || answer=$(secure_srvr "$stores")
         elif [[ $certificate == */tls.crt ]]; then
-            answer=$(secure_srvr "" 2>/dev/null) || answer=$(ZABRA_TLS=${certificate%/*} secure_srvr "")
+            answer=$([ $# = 0 ] && secure_srvr "" 2>/dev/null) || answer=$(ZABRA_TLS=${certificate%/*} secure_srvr "")
         else
             answer=$(secure_srvr "")
         fi
