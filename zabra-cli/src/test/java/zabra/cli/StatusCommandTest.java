@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.client.ZabraClient;
 import zabra.server.ZabraServer;
 import zabra.tree.acl.DigestAuthProvider;
 
@@ -97,6 +98,24 @@ final class StatusCommandTest {
         await("status --auth digest:ann:secret", "[tree-open]");
         start(login[0], login[1], "4lw.commands.whitelist=safe");
         await("status", "[purge-off]");
+    }
+
+    @Test
+    void onlyAnAdministratorLearnsWhoLeaksWatches() throws Exception {
+        start(
+                "memory.budgetBytes=" + (32 << 20),
+                "load.administrators=digest:" + DigestAuthProvider.digest("SHA1", "ann:secret"));
+        try (ZabraClient leaker = ZabraClient.to("127.0.0.1:" + server.clientPort()).connect()) {
+            for (int i = 0; i < 140; i++) {
+                leaker.exists("/" + "n".repeat(100_000) + i, _ -> {}).await();
+            }
+            Run monitor = await("status", "[capacity-watch-memory]");
+            assertThat(monitor.err()).isEmpty();
+            assertThat(monitor.out()).doesNotContain("The client", "capacity-tree-memory");
+            assertThat(run("status --auth digest:ann:secret").err())
+                    .containsPattern("^The client 127.0.0.1:\\d+ has the most watches")
+                    .contains("0x" + Long.toHexString(leaker.sessionId()));
+        }
     }
 
     @Test

@@ -138,7 +138,7 @@ final class CapacityWarningsTest {
     }
 
     @Test
-    void aLeakOfWatchesNamesItsClientAndNotTheTree() throws IOException {
+    void aLeakOfWatchesIsNotBlamedOnTheTree() throws IOException {
         for (int i = 0; i < 30; i++) {
             client.create("/" + i, "x".repeat(300_000));
         }
@@ -148,10 +148,7 @@ final class CapacityWarningsTest {
         }
         assertThat(client.create("/lock", EPHEMERAL)).isZero();
         assertThat(subjects("treeMemory", true)).isEmpty();
-        assertThat(client.get("/zookeeper/zabra/facts"))
-                .containsPattern(
-                        "The watches, of which the client 127.0.0.1:\\d+ has the most, take")
-                .doesNotContain(session());
+        assertThat(subjects("watchMemory", true)).containsExactly(session());
     }
 
     private interface Step {

@@ -24,6 +24,7 @@ import zabra.tools.connect.FoundMembers;
 import zabra.tools.connect.LocalTarget;
 import zabra.tools.connect.Purpose;
 import zabra.tools.status.Bundle;
+import zabra.tools.status.LargestWatchers;
 import zabra.tools.status.StatusText;
 
 /** Says whether an ensemble is safe. */
@@ -88,6 +89,7 @@ public final class StatusCommand extends Subcommand {
             List<Bundle.Gap> gaps =
                     bundle == null ? List.of() : Bundle.write(bundle, servers, found, assessment);
             report.result(() -> json(assessment, gaps), () -> StatusText.of(assessment));
+            LargestWatchers.describe(servers, assessment).forEach(report::note);
             warnOfUnknownIds(assessment);
             if (bundle != null) {
                 gaps.forEach(gap -> report.warn("the bundle lacks " + gap.text()));

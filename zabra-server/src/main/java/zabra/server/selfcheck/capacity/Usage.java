@@ -12,9 +12,9 @@ import zabra.server.telemetry.status.CapacityWarning;
  *
  * @param subject a very long one is cut
  * @param limit 0 if it could not be measured, which counts as full
- * @param startForAll begins the sentence of the warning that everybody may see
+ * @param isPublic whether the warning for everybody names the subject
  */
-public record Usage(CapacityKind kind, String subject, long used, long limit, String startForAll) {
+public record Usage(CapacityKind kind, String subject, long used, long limit, boolean isPublic) {
     public static final double WARNING_SHARE = 0.8;
 
     /** Reports have so many subjects of each kind. */
@@ -32,11 +32,11 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, St
     }
 
     Usage(CapacityKind kind, String subject, long used, long limit) {
-        this(kind, subject, used, limit, kind.unnamed);
+        this(kind, subject, used, limit, false);
     }
 
     Usage namedForAll() {
-        return new Usage(kind, subject, used, limit, namedStart());
+        return new Usage(kind, subject, used, limit, true);
     }
 
     static String session(long sessionId) {
@@ -53,11 +53,7 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, St
 
     /** One sentence that names the subject. Control characters are escaped. */
     public String message() {
-        return sentence(namedStart());
-    }
-
-    private String namedStart() {
-        return kind.named.formatted(Printable.line(subject));
+        return sentence(kind.named.formatted(Printable.line(subject)));
     }
 
     private String sentence(String start) {
@@ -76,7 +72,11 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, St
 
     CapacityWarning forAll() {
         return new CapacityWarning(
-                kind.id, share(), sentence(startForAll), kind.advice(), kind.isReplicated());
+                kind.id,
+                share(),
+                isPublic ? message() : sentence(kind.unnamed),
+                kind.advice(),
+                kind.isReplicated());
     }
 
     Reports.Usage row() {
