@@ -31,7 +31,13 @@ public final class Main {
             return;
         }
         // Some languages have other digits, and programs read the numbers that Zabra formats.
-        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+        // The language stays, because zabra log prints its dates as ZooKeeper's tool does.
+        Locale.setDefault(
+                Locale.Category.FORMAT,
+                new Locale.Builder()
+                        .setLanguageTag(Locale.getDefault(Locale.Category.FORMAT).toLanguageTag())
+                        .setUnicodeLocaleKeyword("nu", "latn")
+                        .build());
         TextEncoding encoding = TextEncoding.ofProcess();
         PrintWriter err = new PrintWriter(System.err, true, encoding.charset());
         Consumer<String> warning = problem -> err.println("zabra: " + problem);
