@@ -18,6 +18,9 @@ import zabra.protocol.SetWatches;
  *   <li>CREATE_TTL with flags of another kind and a negative time to live ends the process there.
  *   <li>A wrong password evicts the session's live connection there; so we ask only for sessions
  *       that have none.
+ *   <li>A client that returns to a session may close that session there, and shorten its timeout.
+ *       Here protected ephemerals prevent both. So such a client logs in as the super user before
+ *       it closes the session, and asks for no shorter timeout.
  *   <li>A quota node whose text is none makes all writes below it fail there.
  *   <li>The usage of a quota is there what its stats node says: a client may write it, it misses
  *       what happens while limits or stats are absent or under a quota further down, and it may

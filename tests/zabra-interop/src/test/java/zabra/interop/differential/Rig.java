@@ -50,6 +50,7 @@ final class Rig implements AutoCloseable {
         Handshake.Session closedSession;
         long lastZxid;
         int sessionCount;
+        boolean returned;
         IOException failure;
         int pongs;
         final List<Line> early = new ArrayList<>();
@@ -63,6 +64,15 @@ final class Rig implements AutoCloseable {
 
     boolean isAttached(int slot) {
         return slots[slot].client != null;
+    }
+
+    /** Whether the slot's session was opened by an earlier connection. */
+    boolean hasReturned(int slot) {
+        return slots[slot].returned;
+    }
+
+    int timeoutMillis(int slot) {
+        return slots[slot].session.timeoutMillis();
     }
 
     boolean hasSession(int slot) {
@@ -252,6 +262,7 @@ final class Rig implements AutoCloseable {
             sessionNames.put(session.id(), "session " + step.slot() + "." + ++slot.sessionCount);
         }
         slot.session = session;
+        slot.returned = known;
         if (old != null) {
             lines.add(new Line(-1, old.awaitClosed() ? "old one closed" : "old one goes on"));
             old.close();

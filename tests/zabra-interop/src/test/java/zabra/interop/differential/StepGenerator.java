@@ -75,6 +75,9 @@ final class StepGenerator {
             return new Step.Drop(slot);
         }
         if (roll < 70) {
+            if (reference.hasReturned(slot)) {
+                queued.add(single(slot, requests.becomeSuper(), true));
+            }
             return single(slot, Request.empty(OpCode.CLOSE_SESSION), false);
         }
         if (roll < 76) {
@@ -82,7 +85,7 @@ final class StepGenerator {
         }
         return roll < 80
                 ? garbage(slot)
-                : new Step.Connect(slot, Step.Hello.STEAL, timeout(), false);
+                : new Step.Connect(slot, Step.Hello.STEAL, noShorterTimeout(slot), false);
     }
 
     /** A read, which is answered behind every event that was caused before it was asked. */
@@ -143,7 +146,12 @@ final class StepGenerator {
             hello = roll < 15 ? Step.Hello.WRONG_PASSWORD : Step.Hello.REATTACH;
         }
         Boolean readOnly = random.nextInt(5) == 0 ? null : random.nextInt(5) == 0;
-        return new Step.Connect(slot, hello, timeout(), readOnly);
+        int timeout = hello == Step.Hello.REATTACH ? noShorterTimeout(slot) : timeout();
+        return new Step.Connect(slot, hello, timeout, readOnly);
+    }
+
+    private int noShorterTimeout(int slot) {
+        return Math.max(timeout(), reference.timeoutMillis(slot));
     }
 
     private int timeout() {
