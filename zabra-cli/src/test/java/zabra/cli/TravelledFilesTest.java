@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
@@ -145,6 +146,38 @@ final class TravelledFilesTest {
                 .contains("compressed with gzip, and is damaged");
         assertThat(server.run(1, "verify " + Pipes.write(fresh("pipe"), new byte[0])).err())
                 .contains("is empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "verify FILE",
+        "export /app --from FILE",
+        "restore ~/new --create --dry-run --mode exact --from FILE"
+    })
+    void aBackupInTarOrBase64IsNotCalledBad(String line) throws Exception {
+        Process tar = new ProcessBuilder("tar", "-C", home.toString(), "-cf", "-", "zip").start();
+        byte[] packed = tar.getInputStream().readAllBytes();
+        Base64.Encoder base64 = Base64.getMimeEncoder();
+        for (byte[] bytes : List.of(packed, gzip(packed))) {
+            assertThat(failure(line, bytes)).contains("Unpack it with tar -xf");
+        }
+        for (byte[] bytes :
+                List.of(archive, gzip(archive), Files.readAllBytes(home.resolve("age")))) {
+            assertThat(failure(line, base64.encode(bytes))).contains("Decode it with base64 -d");
+        }
+    }
+
+    private static String failure(String line, byte[] content) throws IOException {
+        Path file = Files.write(fresh("file"), content);
+        return server.run(1, line.replace("FILE", file.toString())).err();
+    }
+
+    @Test
+    void aConfigurationInAPipeIsNotTakenForADirectory() throws Exception {
+        Path pipe = Pipes.write(fresh("pipe"), Files.readAllBytes(home.resolve("zoo.cfg")));
+        assertThat(server.run(1, "restore " + pipe + " --dry-run --from ~/zip").err())
+                .contains("is a pipe");
+        assertThat(pipe).content().contains("dataDir");
     }
 
     /** {@code $ZABRA} runs the command in a process. */

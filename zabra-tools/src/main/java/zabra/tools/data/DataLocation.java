@@ -111,6 +111,10 @@ public record DataLocation(Path place, Path log) {
 
     private DataDirs find() throws IOException {
         FileSystemDisk.checkReachable(place);
+        if (InputFile.isPipe(place)) {
+            throw new IOException(
+                    place + " is a pipe or a device. Give the server's zoo.cfg as a file");
+        }
         if (!isConfigured()) {
             return DataDirs.of(place, log == null ? place : log, false);
         }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import zabra.storage.SnapshotReader;
@@ -28,6 +29,14 @@ public final class InputFile {
     private static final Map<String, String> COMPRESSORS =
             Map.of("425a68", "bzip2", "fd377a58", "xz", "28b52ffd", "zstd", "04224d18", "lz4");
 
+    /** A tar archive has its magic behind a file's name, which is padded with zeros. */
+    private static final Pattern TAR = Pattern.compile("(?s)(?=[^\\x00]+\\x00{16}).{257}ustar");
+
+    private static final int TAR_HEAD_LENGTH = 262;
+
+    /** How zip, gzip and age begin in Base64, which vaults and Kubernetes' secrets give out. */
+    private static final Pattern BASE64 = Pattern.compile("UEsDB|H4sI|YWdlLWVu");
+
     private InputFile() {}
 
     /** Whether the file is a pipe or a device, which gives its bytes only once. */
@@ -41,7 +50,7 @@ public final class InputFile {
             return isPipe(file);
         }
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            return unknownCompressor(head(in)).isPresent() || needsGunzip(in);
+            return wrapping(in).isPresent() || needsGunzip(in);
         }
     }
 
@@ -84,21 +93,41 @@ public final class InputFile {
     }
 
     private static InputStream decompressed(String name, InputStream stream) throws IOException {
-        InputStream in = new BufferedInputStream(stream);
-        Optional<String> program = unknownCompressor(head(in));
-        if (program.isPresent()) {
-            throw new IOException(
-                    "%1$s is compressed with %2$s. Decompress it with %2$s -d, and use the result"
-                            .formatted(name, program.get()));
-        }
+        InputStream in = refuseWrapped(name, stream);
         if (!needsGunzip(in)) {
             return in;
         }
         try {
-            return new BufferedInputStream(new Gunzip(name, in));
+            return refuseWrapped(name, new Gunzip(name, in));
         } catch (ZipException | EOFException e) {
             throw damaged(name, e);
         }
+    }
+
+    /** Returns the same bytes in a stream that supports marks. */
+    private static InputStream refuseWrapped(String name, InputStream stream) throws IOException {
+        InputStream in = new BufferedInputStream(stream);
+        Optional<String> wrapping = wrapping(in);
+        if (wrapping.isPresent()) {
+            throw new IOException(name + " " + wrapping.get() + ", and use the result");
+        }
+        return in;
+    }
+
+    /** Names a format that the user must take off, and the command for that. */
+    private static Optional<String> wrapping(InputStream in) throws IOException {
+        in.mark(TAR_HEAD_LENGTH);
+        byte[] head = in.readNBytes(TAR_HEAD_LENGTH);
+        in.reset();
+        String text = new String(head, StandardCharsets.ISO_8859_1);
+        if (TAR.matcher(text).lookingAt()) {
+            return Optional.of("is a tar archive. Unpack it with tar -xf");
+        }
+        if (BASE64.matcher(text).lookingAt()) {
+            return Optional.of("is encoded in Base64. Decode it with base64 -d");
+        }
+        return unknownCompressor(head)
+                .map("is compressed with %1$s. Decompress it with %1$s -d"::formatted);
     }
 
     private static Optional<String> unknownCompressor(byte[] head) {
