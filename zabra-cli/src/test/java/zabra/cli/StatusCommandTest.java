@@ -101,6 +101,32 @@ final class StatusCommandTest {
     }
 
     @Test
+    void aRequiredLoginIsNotTakenForAClosedTree() throws Exception {
+        Path jaas =
+                Files.writeString(home.resolve("jaas"), "Server { Digest required user_ann=x; };");
+        String[] login = {
+            "enforce.auth.enabled=true",
+            "enforce.auth.schemes=sasl",
+            "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
+            "java.security.auth.login.config=" + jaas
+        };
+        start(login);
+        assertThat(localStatusOfTheTree()).endsWith("can connect. Each such client may change /.");
+        start();
+        assertThat(run("shell setAcl / world:anyone:r").err()).isEmpty();
+        start(login);
+        assertThat(localStatusOfTheTree()).endsWith("can connect.");
+    }
+
+    private String localStatusOfTheTree() {
+        return Stream.generate(() -> Run.of("status", home.resolve("data").toString()).out())
+                .flatMap(String::lines)
+                .filter(line -> line.contains("Only clients with a login"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
     void onlyAnAdministratorLearnsWhoLeaksWatches() throws Exception {
         start(
                 "memory.budgetBytes=" + (32 << 20),

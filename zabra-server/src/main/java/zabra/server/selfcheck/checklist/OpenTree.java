@@ -31,17 +31,22 @@ final class OpenTree {
                                     ? ", but they are only on trial."
                                     : "."));
         }
+        boolean isRootOpen =
+                root.stream()
+                        .anyMatch(entry ->
+                                entry.id().equals(Id.ANYONE) && (entry.perms() & ~Acl.READ) != 0);
         if (admitsOnlyKnownClients(config)) {
             return FindingKind.TREE_OPEN.fine(
-                    "Only clients with a login or a certificate can connect.");
+                    "Only clients with a login or a certificate can connect."
+                            + (isRootOpen || config.auth().skipAcl()
+                                    ? " Each such client may change /."
+                                    : ""));
         }
         if (config.auth().skipAcl()) {
             return FindingKind.TREE_OPEN.found(
                     "The tree is open to everybody: no ACL is checked.", "Remove skipACL=yes.");
         }
-        if (root.stream()
-                .anyMatch(entry ->
-                        entry.id().equals(Id.ANYONE) && (entry.perms() & ~Acl.READ) != 0)) {
+        if (isRootOpen) {
             return FindingKind.TREE_OPEN.found(
                     "The tree is open to everybody: any client may change /.");
         }
