@@ -36,6 +36,7 @@ case $config in
     *) config=$ZOOCFGDIR/$config ;;
 esac
 . "$ZOOBINDIR/launcher/start.sh"
+. "$ZOOBINDIR/launcher/marks.sh"
 
 has_config() {
     [ ! -f "$config" ] || [ ! -r "$config" ] || return 0
@@ -49,13 +50,13 @@ has_config() {
 
 # ZooKeeper starts in these cases, so they are only warnings.
 warn_of_lost_flags() {
-    local name beside=${config%/*}
+    local name mark beside=${config%/*}
     for name in environment zookeeper-env.sh java.env; do
         if [[ -r $ZOOCFGDIR/$name ]] && ! "$BASH" -p -O extglob -n "$ZOOCFGDIR/$name" 2>/dev/null; then
             echo "Warning: $ZOOCFGDIR/$name has a syntax error, so the server may lack flags, also a required login." >&2
         fi
-        if [[ -f $ZOOCFGDIR/$name && -r $ZOOCFGDIR/$name && $(<"$ZOOCFGDIR/$name") == $'\xef\xbb\xbf'* ]]; then
-            echo "Warning: $ZOOCFGDIR/$name begins with a byte-order mark, so its first line has no effect, also a required login." >&2
+        if [[ -f $ZOOCFGDIR/$name && -r $ZOOCFGDIR/$name ]] && mark=$(mark_problem "$ZOOCFGDIR/$name"); then
+            echo "Warning: $mark" >&2
         fi
         if [[ -f $beside/$name && ! $beside/$name -ef $ZOOCFGDIR/$name && $beside/$name != /etc/environment ]]; then
             echo "Warning: the server lacks the flags in $beside/$name. To apply them, put --config $beside before $verb." >&2

@@ -4,6 +4,7 @@
 : "${home:?}" "${checking:?}" "${text:?}"
 # bin/zabra sets these before it calls the functions that read them.
 : "${files:-}" "${flags:-}" "${java_home:-}" "${theirs:-}"
+. "$home/bin/launcher/marks.sh"
 
 # refuse TEXT: `server --check` ends with its code for a bad configuration. `check` puts the text into its report.
 refuse() {
@@ -114,8 +115,7 @@ server_environment() {
         echo "zabra: reading $file" >&2
         [ "$checking" != installation ] || "$BASH" -p -O extglob -n "$file" 2>/dev/null ||
             refuse "$file has a syntax error, so the server may lack flags, also a required login. bash -n names the line."
-        [[ $(<"$file") != $'\xef\xbb\xbf'* ]] ||
-            warn "$file begins with a byte-order mark, so its first line has no effect, also a required login. Save the file without the mark."
+        ! said=$(mark_problem "$file") || warn "$said"
         warn_of_character "$file" "a carriage return" $'\r' "Save the file with the line ends of Unix."
         # The pattern matches the three no-break spaces of UTF-8, and the one of ISO 8859-1.
         warn_of_character "$file" "a no-break space" $'\xc2\xa0|\xe2\x80(\xaf|\x87)|(^|[ -~])\xa0' "Type a plain space there."

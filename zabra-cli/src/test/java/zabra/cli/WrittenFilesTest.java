@@ -5,17 +5,22 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.HttpServer;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +39,8 @@ import zabra.server.config.LoadedConfig;
 import zabra.tools.access.RuleFile;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.keys.BackupKeys;
+import zabra.tools.s3.Bucket;
+import zabra.tools.s3.Retries;
 
 /**
  * Each file that a person writes, in each form in which people save it. A form gives the result of
@@ -101,6 +108,7 @@ final class WrittenFilesTest {
     @TempDir static Path home;
     private static ZabraServer server;
     private static String certificate;
+    private static String privateKey;
 
     @BeforeAll
     static void aServerAndCertificates() throws Exception {
@@ -115,12 +123,23 @@ final class WrittenFilesTest {
             bundle.toKeyStore(password).store(out, password);
         }
         certificate = bundle.getCertificatePEM().replace("\r", "").stripTrailing() + "\n";
+        privateKey = bundle.getPrivateKeyPEM().replace("\r", "").stripTrailing() + "\n";
         Files.writeString(
                 home.resolve("client.jaas"),
                 "Client { " + LOGIN_MODULE + " required username=ann password=secret; };");
         Files.writeString(
                 home.resolve("client.properties"),
                 "java.security.auth.login.config=" + home.resolve("client.jaas"));
+    }
+
+    @BeforeAll
+    static void aLauncherWhoseJavaPrintsItsArguments() throws IOException {
+        Scripts.install(home, "zabra", "zkEnv.sh");
+        Files.createFile(Files.createDirectory(home.resolve("lib")).resolve("a.jar"));
+        Path java = Files.createDirectories(home.resolve("jre/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(home.resolve("jre/release"), "JAVA_VERSION=\"25.0.3\"\n");
     }
 
     @AfterAll
@@ -141,7 +160,7 @@ final class WrittenFilesTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"filesOfZooKeeper", "filesOfCommands", "filesOfLogins"})
+    @MethodSource({"filesOfZooKeeper", "filesOfCommands", "filesOfLogins", "filesOfOtherPrograms"})
     void eachFormGivesTheSameResultOrItsCause(Kind kind) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         for (Form form : Form.values()) {
@@ -331,7 +350,97 @@ final class WrittenFilesTest {
                                         "ssl.keyStore.password=secret",
                                         "ssl.trustStore.location=" + file),
                         "serves",
+                        Map.of(Form.POWERSHELL, WIDE, Form.BIG_ENDIAN, WIDE, Form.PIPE, NONE)),
+                new Kind(
+                        "server.pem",
+                        certificate + privateKey,
+                        "#",
+                        file -> serves("ssl.keyStore.location=" + file),
+                        "serves",
                         Map.of(Form.POWERSHELL, WIDE, Form.BIG_ENDIAN, WIDE, Form.PIPE, NONE)));
+    }
+
+    /** Bash and AWS's SDK read these files, and do so again and again. */
+    static List<Kind> filesOfOtherPrograms() {
+        String carriageReturn = "has a carriage return";
+        String wide = "is saved as UTF-16";
+        return List.of(
+                new Kind(
+                        "java.env",
+                        "SERVER_JVMFLAGS=-Dmine=1\n",
+                        "#",
+                        WrittenFilesTest::checkedFlags,
+                        "-Dmine=1",
+                        Map.of(
+                                Form.CRLF, carriageReturn,
+                                Form.CR, carriageReturn,
+                                Form.NO_BREAK_SPACE, "has a no-break space",
+                                Form.MARK, "begins with a byte-order mark",
+                                Form.POWERSHELL, wide,
+                                Form.BIG_ENDIAN, wide,
+                                Form.PIPE, NONE)),
+                new Kind(
+                        "credentials",
+                        "[default]\naws_secret_access_key = secret\naws_access_key_id = ann\n",
+                        "#",
+                        WrittenFilesTest::signingKey,
+                        "ann",
+                        Map.of(Form.PIPE, NONE)));
+    }
+
+    /** The warnings of the launcher's check, and the flag that Java has got. */
+    private static String checkedFlags(Path file) throws IOException {
+        Path config =
+                Files.writeString(file.resolveSibling("zoo.cfg"), "dataDir=" + file.getParent());
+        ProcessBuilder check =
+                new ProcessBuilder("bash", "bin/zabra", "server", "--check", config.toString())
+                        .directory(home.toFile())
+                        .redirectErrorStream(true);
+        check.environment().clear();
+        check.environment().put("PATH", Scripts.PATH);
+        return new String(check.start().getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("warning: ") || line.startsWith("-Dmine"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * The id of the key that signs a request to a bucket. The bucket answers with the signature.
+     */
+    private static String signingKey(Path file) throws IOException {
+        HttpServer s3 =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        s3.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        byte[] body =
+                                exchange.getRequestHeaders()
+                                        .getFirst("Authorization")
+                                        .getBytes(UTF_8);
+                        exchange.sendResponseHeaders(200, body.length);
+                        exchange.getResponseBody().write(body);
+                    }
+                });
+        s3.start();
+        try {
+            Map<String, String> variables =
+                    Map.of(
+                            "HOME",
+                            home.toString(),
+                            "AWS_SHARED_CREDENTIALS_FILE",
+                            file.toString(),
+                            "AWS_ENDPOINT_URL",
+                            "http://127.0.0.1:" + s3.getAddress().getPort(),
+                            "AWS_REGION",
+                            "us-east-1",
+                            "AWS_EC2_METADATA_DISABLED",
+                            "true");
+            byte[] signature = Bucket.open("bucket", variables, Retries.few(_ -> {})).get("key");
+            return new String(signature, UTF_8).replaceFirst(".*Credential=([^/]*)/.*", "$1");
+        } finally {
+            s3.stop(0);
+        }
     }
 
     private static LoadedConfig read(Path file) throws Exception {

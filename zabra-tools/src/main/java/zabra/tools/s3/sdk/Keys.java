@@ -23,6 +23,7 @@ import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleWithWebIdentityCredentialsProvider;
 import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRequest;
+import zabra.json.EditedLines;
 import zabra.tools.s3.Retries;
 
 /**
@@ -144,11 +145,13 @@ final class Keys implements AwsCredentialsProvider {
         }
     }
 
-    /** Removes white space around the parts, and refuses what an HTTP header cannot hold. */
+    /**
+     * Removes invisible characters around the parts, and refuses what an HTTP header cannot hold.
+     */
     private static AwsCredentials key(String place, List<String> parts) throws IOException {
-        String id = parts.get(0).strip();
-        String secret = parts.get(1).strip();
-        String token = parts.get(2).strip();
+        String id = EditedLines.strip(parts.get(0));
+        String secret = EditedLines.strip(parts.get(1));
+        String token = EditedLines.strip(parts.get(2));
         if (id.isEmpty() || secret.isEmpty()) {
             throw new IOException(place + "the key has no " + PARTS.get(id.isEmpty() ? 0 : 1));
         }
