@@ -1,5 +1,6 @@
 package zabra.client.recipes;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +42,17 @@ public final class Grant implements AutoCloseable {
             return !released
                     && lossReason == null
                     && contender.session.machine().leaseNowMillis() < endMillis;
+        }
+    }
+
+    /**
+     * How long the grant lasts if no further renewal succeeds; zero if it is over. Work that needs
+     * time to stop can begin to stop when little is left.
+     */
+    public Duration remaining() {
+        synchronized (lock) {
+            long nowMillis = contender.session.machine().leaseNowMillis();
+            return isHeld() ? Duration.ofMillis(endMillis - nowMillis) : Duration.ZERO;
         }
     }
 

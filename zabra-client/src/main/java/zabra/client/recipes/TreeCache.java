@@ -38,6 +38,24 @@ public final class TreeCache implements AutoCloseable {
     public interface Listener {
         /** {@code before} is null for a new znode, and {@code after} is null for a deleted one. */
         void onChange(String path, @Nullable Znode before, @Nullable Znode after);
+
+        /**
+         * Calls {@link #onChange}. Override this method to learn of skipped values. Both {@code
+         * before} and {@code after} are null for a znode that was deleted before the cache could
+         * read it.
+         *
+         * @param count how many changes the servers have reported since {@code before}. They report
+         *     none from the time without a connection.
+         */
+        default void onChanges(
+                String path, @Nullable Znode before, @Nullable Znode after, int count) {
+            if (before != null || after != null) {
+                onChange(path, before, after);
+            }
+        }
+
+        /** The earlier calls have reported the first load. */
+        default void onLoaded() {}
     }
 
     final TreeLoader loader;
@@ -53,9 +71,20 @@ public final class TreeCache implements AutoCloseable {
 
     /** Starts to load the subtree, and reports each change. */
     public static TreeCache start(ZabraClient client, String path, Listener listener) {
+        return start(client, path, true, listener);
+    }
+
+    /** Starts a cache of only this znode, without the znodes below it. */
+    public static TreeCache startOne(ZabraClient client, String path, Listener listener) {
+        return start(client, path, false, listener);
+    }
+
+    private static TreeCache start(
+            ZabraClient client, String path, boolean recursive, Listener listener) {
         TreeLoader loader =
                 new TreeLoader(
                         Location.of(client, path, Acl.OPEN),
+                        recursive,
                         Objects.requireNonNull(listener, "listener"));
         loader.start();
         return new TreeCache(loader);

@@ -1,8 +1,10 @@
 package zabra.client.recipes;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
@@ -28,6 +30,7 @@ final class TreeLoader extends Recipe {
     final Map<String, Znode> znodes = new ConcurrentSkipListMap<>();
     final Reply<Void> loaded = new Reply<>();
     final Reply<Void> stopped = new Reply<>();
+    private final boolean recursive;
     private final TreeCache.Listener listener;
     private final Watcher watcher = this::onEvent;
 
@@ -37,6 +40,9 @@ final class TreeLoader extends Recipe {
     /** Znodes to read after an event. */
     private final Set<String> changed = new LinkedHashSet<>();
 
+    /** The number of events for each znode since the last reply that has shown it. */
+    private final Map<String, Integer> events = new HashMap<>();
+
     private boolean reload = true;
 
     /** The connection on which everything was last read; 0 before the first load. */
@@ -45,8 +51,9 @@ final class TreeLoader extends Recipe {
     private long loadingConnection;
     private volatile @Nullable ClientException stopReason;
 
-    TreeLoader(Location location, TreeCache.Listener listener) {
+    TreeLoader(Location location, boolean recursive, TreeCache.Listener listener) {
         super(location, "cache");
+        this.recursive = recursive;
         this.listener = listener;
     }
 
@@ -82,6 +89,9 @@ final class TreeLoader extends Recipe {
     }
 
     private void onEvent(WatchEvent event) {
+        if (event.type() != WatchEvent.Type.CHILDREN_CHANGED) {
+            events.merge(event.path(), 1, Integer::sum);
+        }
         changed.add(event.path());
         if (event.type() != WatchEvent.Type.DATA_CHANGED && !event.path().equals(path)) {
             // The parent's stat counts its children.
@@ -98,14 +108,15 @@ final class TreeLoader extends Recipe {
             toWalk.add(path);
             // The walk does not find those that were deleted.
             toWalk.addAll(znodes.keySet());
-            handle(
-                    client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, watcher),
-                    added -> wake(),
-                    this::restart);
+            WatchMode mode = recursive ? WatchMode.PERSISTENT_RECURSIVE : WatchMode.PERSISTENT;
+            handle(client.addWatch(path, mode, watcher), added -> wake(), this::restart);
             handle(client.sync(path), synced -> {}, this::syncFailed);
             return;
         }
         if (toWalk.isEmpty() && loadedConnection != loadingConnection) {
+            if (!hasLoaded()) {
+                session.deliverEvent(listener::onLoaded);
+            }
             loadedConnection = loadingConnection;
             complete(loaded, null);
         }
@@ -133,8 +144,10 @@ final class TreeLoader extends Recipe {
     private void read(String znode, boolean walk) {
         Consumer<ClientException> onError =
                 error -> {
-                    if (error.code() == ErrorCode.NONODE
-                            || (error.code() == ErrorCode.NOAUTH && !znode.equals(path))) {
+                    if (error.code() == ErrorCode.NONODE) {
+                        update(znode, null);
+                    } else if (error.code() == ErrorCode.NOAUTH && !znode.equals(path)) {
+                        events.remove(znode);
                         update(znode, null);
                     } else {
                         toWalk.add(znode);
@@ -146,7 +159,7 @@ final class TreeLoader extends Recipe {
                 found -> {
                     boolean isNew = !znodes.containsKey(znode);
                     update(znode, found);
-                    if ((walk || isNew) && found.stat().numChildren() > 0) {
+                    if (recursive && (walk || isNew) && found.stat().numChildren() > 0) {
                         handle(
                                 client.children(znode),
                                 children -> addUnknown(znode, children.names()),
@@ -165,8 +178,9 @@ final class TreeLoader extends Recipe {
 
     private void update(String znode, @Nullable Znode after) {
         Znode before = after == null ? znodes.remove(znode) : znodes.put(znode, after);
-        if (modifiedZxid(before) != modifiedZxid(after)) {
-            session.deliverEvent(() -> listener.onChange(znode, before, after));
+        int count = Objects.requireNonNullElse(events.remove(znode), 0);
+        if (modifiedZxid(before) != modifiedZxid(after) || (after == null && count > 0)) {
+            session.deliverEvent(() -> listener.onChanges(znode, before, after, count));
         }
         wake();
     }
