@@ -50,6 +50,8 @@ import zabra.cli.load.LimitsCommand;
 import zabra.cli.load.SessionCommand;
 import zabra.cli.load.TopCommand;
 import zabra.cli.load.WhoCommand;
+import zabra.cli.script.LockCommand;
+import zabra.cli.script.WatchCommand;
 import zabra.cli.settings.CertificatesCommand;
 import zabra.cli.settings.ReloadCommand;
 import zabra.cli.shell.ShellCommand;
@@ -79,7 +81,7 @@ import zabra.cli.terminal.Subcommand;
             "For more about a command: zabra COMMAND --help"
         })
 final class ZabraCommand implements Runnable {
-    private static final Set<String> TAKES_DATA = Set.of("create", "set", "shell");
+    private static final Set<String> TAKES_DATA = Set.of("create", "set", "shell", "lock", "watch");
     private static final Pattern CHOICES =
             Pattern.compile("expected one of \\[([\\w, -]+)] \\(case-\\w+\\)");
 
@@ -107,6 +109,8 @@ final class ZabraCommand implements Runnable {
                                     CreateCommand.class,
                                     SetCommand.class,
                                     DeleteCommand.class,
+                                    WatchCommand.class,
+                                    LockCommand.class,
                                     ExportCommand.class,
                                     ImportCommand.class)),
                     new Task(

@@ -40,7 +40,7 @@ final class CommandLineTest {
 
     static {
         for (String name :
-                "create get set delete ls shell export import undo ensemble top who session limit access reload"
+                "create get set delete ls watch lock shell export import undo ensemble top who session limit access reload"
                         .split(" ", -1)) {
             LEFT_OUT.put(name, "");
         }
@@ -135,7 +135,7 @@ final class CommandLineTest {
         assertThat(run.code()).isEqualTo(plain.code()).isEqualTo(2);
         assertThat(plain.out()).isEmpty();
         assertThat(run.err()).startsWith(plain.err());
-        boolean printsData = Set.of("backup", "export", "server").contains(name);
+        boolean printsData = Set.of("backup", "export", "lock", "server").contains(name);
         assertThat(run.out().isEmpty()).isEqualTo(printsData);
         String json = printsData ? run.err().substring(plain.err().length()) : run.out();
         assertThat(JsonReader.read(json))

@@ -33,6 +33,7 @@ final class JsonSamples {
             set: /app/a two -s SERVER
             get: /app/a -s SERVER
             ls: /app -s SERVER
+            watch: /app/a --initial --once -s SERVER
             export: /app -o ~/export -s SERVER
             import: ~/export --to /copy --yes -s SERVER
             delete: /app/a -s SERVER
@@ -118,6 +119,8 @@ final class JsonSamples {
                     "`server`",
                     "simulate replay",
                     "`schedule` `rule` `text`",
+                    "lock",
+                    "only a failure, on standard error",
                     "aot",
                     "`cache` `bytes`");
 

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import zabra.admin.operations.AdminException;
+import zabra.client.ClientBuilder;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
+import zabra.client.SessionListener;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.server.config.ServerConfig;
@@ -54,15 +56,40 @@ public final class Connections {
 
     /** Opens a session with this timeout, does the work, and closes the session. */
     <T> T run(Duration timeout, Work<T> work) throws IOException, InterruptedException {
-        ConnectString to = options.isLocal() ? LocalTarget.ADDRESS : options.servers();
-        Target target = target();
-        try (ZabraClient client = target.connector().client(to, timeout).connect()) {
-            for (Credential credential : target.connector().credentials()) {
+        ConnectString to = address();
+        Connector connector = target().connector();
+        return run(connector, connector.client(to, timeout), work);
+    }
+
+    /** The same for a command that outlives servers, sessions and certificates. */
+    public <T> T runLasting(Duration timeout, SessionListener listener, Work<T> work)
+            throws IOException, InterruptedException {
+        ConnectString to = address();
+        Connector first = target().connector();
+        Connector connector =
+                options.isLocal()
+                        ? first
+                        : new Connector(
+                                options.settings().renewingSockets(),
+                                first.usesTls(),
+                                first.login(),
+                                first.credentials());
+        return run(connector, connector.lastingClient(to, timeout).listener(listener), work);
+    }
+
+    private ConnectString address() {
+        return options.isLocal() ? LocalTarget.ADDRESS : options.servers();
+    }
+
+    private <T> T run(Connector connector, ClientBuilder builder, Work<T> work)
+            throws IOException, InterruptedException {
+        try (ZabraClient client = builder.connect()) {
+            for (Credential credential : connector.credentials()) {
                 credential.addTo(client).await();
             }
             return work.run(client);
         } catch (ClientException e) {
-            throw advice.explained(e, target.connector());
+            throw advice.explained(e, connector);
         }
     }
 

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -43,6 +44,11 @@ public final class Report implements AutoCloseable {
     /** Where {@link #say} prints, for code that writes its own lines. */
     public PrintWriter text() {
         return json ? err() : out();
+    }
+
+    /** The words of the command line, as the user has given them. */
+    public List<String> arguments() {
+        return spec.commandLine().getParseResult().originalArgs();
     }
 
     /** The exception for wrong arguments. */

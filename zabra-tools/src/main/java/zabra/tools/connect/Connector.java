@@ -23,6 +23,9 @@ public record Connector(
      */
     private static final Duration SILENCE = Duration.ofDays(1);
 
+    /** A command that starts during an election waits for this long. */
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+
     /** Without credentials. */
     public Connector(Sockets sockets, boolean usesTls, Optional<Login> login) {
         this(sockets, usesTls, login, List.of());
@@ -45,12 +48,19 @@ public record Connector(
 
     /** A client whose requests fail once it has tried every server. */
     public ClientBuilder client(ConnectString servers, Duration sessionTimeout) {
-        ClientBuilder builder =
-                ZabraClient.to(servers)
-                        .timeout(sessionTimeout)
-                        .silenceTimeout(SILENCE)
-                        .sockets(sockets);
+        return builder(servers, sessionTimeout)
+                .silenceTimeout(SILENCE)
+                .connectionWait(Duration.ZERO);
+    }
+
+    /** A client that leaves a silent server soon, and replaces an expired session. */
+    public ClientBuilder lastingClient(ConnectString servers, Duration sessionTimeout) {
+        return builder(servers, sessionTimeout).autoRecover(true).connectionWait(ELECTION);
+    }
+
+    private ClientBuilder builder(ConnectString servers, Duration sessionTimeout) {
+        ClientBuilder builder = ZabraClient.to(servers).timeout(sessionTimeout).sockets(sockets);
         login.ifPresent(builder::loginIfOffered);
-        return builder.connectionWait(Duration.ZERO);
+        return builder;
     }
 }

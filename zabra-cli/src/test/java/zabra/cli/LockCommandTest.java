@@ -1,0 +1,306 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.client.ZabraClient;
+import zabra.client.recipes.Grant;
+import zabra.client.recipes.Lock;
+import zabra.fixtures.OwnPorts;
+import zabra.server.ZabraServer;
+
+/** Runs {@code bin/zabra lock} with real commands and signals. */
+@Tag("slow")
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class LockCommandTest {
+    private static final String LOCK = "/locks/a";
+    private static final String NEEDS_PROC = "only Linux shows a process whose parent has ended";
+
+    /**
+     * Prints three ids: of a child without an environment, of an orphan, and of the shell. Only the
+     * shell notices SIGTERM, and none ends by it.
+     */
+    private static final String STUBBORN =
+            """
+            trap '' TERM
+            env -i sleep 300 & child=$!
+            orphan=$(sleep 300 >/dev/null & echo $!)
+            trap 'echo >>terms' TERM
+            echo $child $orphan $$
+            while :; do wait; done
+            """;
+
+    @TempDir Path home;
+
+    private final List<RunningCommand> commands = new ArrayList<>();
+    private ZabraServer server;
+    private ZabraClient client;
+
+    @BeforeEach
+    void start() throws Exception {
+        server =
+                TestServer.start(
+                        home.resolve("data"),
+                        "preAllocSize=0",
+                        "tickTime=1000",
+                        "maxSessionTimeout=60000");
+        client = ZabraClient.to(address()).connect();
+    }
+
+    @AfterEach
+    void stop() {
+        commands.forEach(RunningCommand::close);
+        client.closeAsync();
+        server.close();
+    }
+
+    private String address() {
+        return "127.0.0.1:" + server.clientPort();
+    }
+
+    private RunningCommand lock(Map<String, String> variables, String... words) throws IOException {
+        List<String> line = new ArrayList<>(List.of("lock", LOCK, "-s", address()));
+        line.addAll(List.of(words));
+        commands.add(new RunningCommand(home, variables, line));
+        return commands.getLast();
+    }
+
+    private RunningCommand lock(String... words) throws IOException {
+        return lock(Map.of(), words);
+    }
+
+    private RunningCommand stubborn() throws IOException {
+        return lock("--session-timeout=8s", "--", "sh", "-c", STUBBORN);
+    }
+
+    private static List<String> running(String ids) {
+        List<String> running = new ArrayList<>();
+        for (String id : ids.split(" ", -1)) {
+            try {
+                if (!Files.readString(Path.of("/proc", id, "status")).contains("State:\tZ")) {
+                    running.add(id);
+                }
+            } catch (IOException ignored) {
+                // The process has ended.
+            }
+        }
+        return running;
+    }
+
+    private boolean isFree() throws InterruptedException {
+        var grant = new Lock(client, LOCK).tryAcquire(Duration.ZERO);
+        grant.ifPresent(held -> held.release().join());
+        return grant.isPresent();
+    }
+
+    private List<String> awaitTickets(int count) throws InterruptedException {
+        while (client.children(LOCK).await().names().size() != count) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        return client.children(LOCK).await().names();
+    }
+
+    @Test
+    void theCommandHasTheLockTheInputAndATokenAndGivesItsExitCode() throws Exception {
+        RunningCommand command =
+                lock("--", "sh", "-c", "echo $ZABRA_LOCK_TOKEN; read code; exit $code");
+        long token = Long.parseLong(command.line());
+        assertThat(isFree()).isFalse();
+        command.type("7");
+        assertThat(command.end()).isEqualTo(new Run(7, "", ""));
+        assertThat(new Lock(client, LOCK).tryAcquire(Duration.ZERO).orElseThrow().fencingNumber())
+                .isGreaterThan(token)
+                .isLessThan(token + 20);
+    }
+
+    @Test
+    void theArgumentsArriveUnchanged() throws Exception {
+        Files.writeString(home.resolve("file"), "expanded");
+        String[] words = {
+            "--", "printf", "<%s>", "@file", "--json", "--", "", "-h", "a b", "${env:PATH}", "\"q\""
+        };
+        assertThat(lock(words).end())
+                .isEqualTo(new Run(0, "<@file><--json><--><><-h><a b><${env:PATH}><\"q\">\n", ""));
+    }
+
+    @Test
+    void theCommandSeesTheVariablesOfTheUser() throws Exception {
+        Map<String, String> own =
+                Map.of(
+                        "LC_ALL", "C",
+                        "LC_TIME", "POSIX",
+                        "LANGUAGE", "de",
+                        "CDPATH", "/usr",
+                        "ZOO_LOG_DIR", "logs",
+                        "JVMFLAGS", "-verbose:gc",
+                        "home", "sweet",
+                        "command", "a\ndeclare -x b=\"$c\"");
+        String seen = lock(own, "--", "env").end().out();
+        own.forEach((name, value) ->
+                assertThat("\n" + seen).contains("\n" + name + "=" + value + "\n"));
+        assertThat(seen).doesNotContain("LC_MESSAGES", "LANG=", "FULL_HEAP", "ZABRA_CALLER");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no-such-program, 127, No such file", "./data, 126, Permission denied"})
+    void aCommandThatCannotStartReleasesTheLock(String program, int code, String reason)
+            throws Exception {
+        Run run = lock("--", program).end();
+        assertThat(run.code()).isEqualTo(code);
+        assertThat(run.err()).startsWith("zabra: cannot run " + program + ": " + reason);
+        assertThat(isFree()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/a true", "/a true --json", "-- /a true", "/a", "/a --wait=-1s -- true"})
+    void anUnclearLineIsRefused(String words) {
+        assertThat(Run.of(("lock " + words).split(" ", -1)).code()).isEqualTo(2);
+    }
+
+    @Test
+    void theWaitHasALimit() throws Exception {
+        try (Grant _ = new Lock(client, LOCK).acquire()) {
+            Run run = lock("--wait=0", "--json", "--", "echo", "ran").end();
+            assertThat(run.code()).isEqualTo(75);
+            assertThat(run.out()).isEmpty();
+            assertThat(run.err()).contains("\"error\":\"OPERATIONTIMEOUT\"");
+            assertThat(client.children(LOCK).await().names()).hasSize(1);
+        }
+    }
+
+    @Test
+    void withoutAServerTheCommandDoesNotRun() throws IOException {
+        Run run = Run.of("lock", "/a", "-s", "127.0.0.1:" + OwnPorts.next(), "--", "true");
+        assertThat(run.code()).isEqualTo(69);
+        assertThat(run.err()).contains("is the client port of a running server");
+    }
+
+    @Test
+    void aWaiterLeavesTheQueueAtASignal() throws Exception {
+        try (Grant _ = new Lock(client, LOCK).acquire()) {
+            RunningCommand waiter = lock("--", "echo", "ran");
+            awaitTickets(2);
+            waiter.signal("TERM");
+            assertThat(waiter.end()).isEqualTo(new Run(143, "", ""));
+            assertThat(client.children(LOCK).await().names()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aWaiterOutlivesItsSession() throws Exception {
+        Grant held = new Lock(client, LOCK).acquire();
+        RunningCommand waiter = lock("--session-timeout=8s", "--", "echo", "ran");
+        awaitTickets(2);
+        waiter.signal("STOP");
+        awaitTickets(1);
+        waiter.signal("CONT");
+        awaitTickets(2);
+        held.close();
+        assertThat(waiter.end()).isEqualTo(new Run(0, "ran\n", ""));
+    }
+
+    @Test
+    void afterASignalTheCommandKeepsTheLockUntilItHasEnded() throws Exception {
+        RunningCommand command =
+                lock(
+                        "--",
+                        "sh",
+                        "-c",
+                        "trap 'echo cleaning; read x; exit 5' TERM; echo up; while :; do sleep 1 &"
+                                + " wait; done");
+        assertThat(command.line()).isEqualTo("up");
+        command.signal("TERM");
+        assertThat(command.line()).isEqualTo("cleaning");
+        assertThat(isFree()).isFalse();
+        command.type("");
+        assertThat(command.exitCode()).isEqualTo(5);
+        assertThat(isFree()).isTrue();
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
+    void whatTheCommandLeavesBehindEndsBeforeTheRelease() throws Exception {
+        RunningCommand command =
+                lock("--session-timeout=8s", "--", "sh", "-c", "trap '' TERM; sleep 300 & echo $!");
+        String orphan = command.line();
+        new Lock(client, LOCK).acquire();
+        assertThat(running(orphan)).isEmpty();
+        assertThat(command.end())
+                .isEqualTo(
+                        new Run(
+                                0,
+                                "",
+                                "warning: stopped 1 process that the command had left running\n"));
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
+    void withoutAServerAllProcessesGetOneSigtermAndThenSigkill() throws Exception {
+        RunningCommand command = stubborn();
+        String ids = command.line();
+        assertThat(running(ids)).hasSize(3);
+        server.close();
+        Run run = command.end();
+        assertThat(run.code()).isEqualTo(76);
+        assertThat(run.err())
+                .startsWith("zabra: lost the lock /locks/a: the servers have not confirmed");
+        assertThat(running(ids)).isEmpty();
+        assertThat(home.resolve("terms")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KILL, 137", "STOP, 76"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
+    void theWatchdogEndsAllProcessesBeforeTheLockPassesOn(String signal, int code)
+            throws Exception {
+        RunningCommand command = stubborn();
+        String ids = command.line();
+        command.signal(signal);
+        new Lock(client, LOCK).acquire();
+        assertThat(running(ids)).isEmpty();
+        assertThat(home.resolve("terms")).hasSize(1);
+        if (signal.equals("STOP")) {
+            command.signal("CONT");
+        }
+        assertThat(command.exitCode()).isEqualTo(code);
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
+    void aDeletedLockEndsAllProcesses() throws Exception {
+        RunningCommand command = stubborn();
+        String ids = command.line();
+        client.delete(LOCK + "/" + awaitTickets(1).getFirst(), -1).await();
+        Run run = command.end();
+        assertThat(run.code()).isEqualTo(76);
+        assertThat(run.err())
+                .contains("the znode of the lock was deleted. The command was stopped");
+        assertThat(running(ids)).isEmpty();
+    }
+
+    @Test
+    void theLockOutlastsItsSessionTimeout() throws Exception {
+        RunningCommand command = lock("--session-timeout=8s", "--", "sh", "-c", "echo up; read x");
+        command.line();
+        assertThat(new Lock(client, LOCK).tryAcquire(Duration.ofSeconds(10))).isEmpty();
+        command.type("");
+        assertThat(command.end()).isEqualTo(new Run(0, "", ""));
+    }
+}

@@ -1,0 +1,79 @@
+package zabra.tools.script;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A program and its arguments. It runs with the user's environment, output and terminal. */
+public record UserCommand(List<String> words) {
+    /**
+     * bin/zabra changes some variables for Java. It first copies each to a name with this start.
+     */
+    private static final String COPY = "ZABRA_CALLER_";
+
+    private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_]\\w*");
+    private static final Pattern SYSTEM_ERROR =
+            Pattern.compile("error(?:=|: )(\\d+),? \\(?([^)]*)");
+    private static final String NO_SUCH_FILE = "2";
+
+    /** The program cannot be started. */
+    public static final class StartException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final boolean isMissing;
+
+        private StartException(String message, boolean isMissing, IOException cause) {
+            super(message, cause);
+            this.isMissing = isMissing;
+        }
+
+        /** The code that a shell would give. */
+        public int exitCode() {
+            return isMissing ? 127 : 126;
+        }
+    }
+
+    /** Starts the program with these further variables. */
+    Process start(Map<String, String> variables, Redirect input) throws StartException {
+        ProcessBuilder builder = new ProcessBuilder(words).inheritIO().redirectInput(input);
+        restore(builder.environment());
+        builder.environment().putAll(variables);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            Matcher error = SYSTEM_ERROR.matcher(String.valueOf(e.getCause()));
+            boolean isKnown = error.find();
+            throw new StartException(
+                    "cannot run "
+                            + words.getFirst()
+                            + ": "
+                            + (isKnown ? error.group(2) : e.getMessage()),
+                    isKnown && error.group(1).equals(NO_SUCH_FILE),
+                    e);
+        }
+    }
+
+    /** Leaves equal values alone, because Java could not write all of their bytes again. */
+    private static void restore(Map<String, String> environment) {
+        Map<String, String> given = Map.copyOf(environment);
+        Set<String> names = given.keySet();
+        if (names.stream().noneMatch(name -> name.startsWith(COPY))) {
+            return;
+        }
+        given.forEach((name, value) -> {
+            if (name.startsWith(COPY)) {
+                String original = name.substring(COPY.length());
+                environment.remove(name);
+                if (!value.equals(given.get(original))) {
+                    environment.put(original, value);
+                }
+            } else if (!names.contains(COPY + name) && SHELL_NAME.matcher(name).matches()) {
+                environment.remove(name);
+            }
+        });
+    }
+}
