@@ -164,6 +164,16 @@
                                     <file>${work}/files/usr/lib/tmpfiles.d/zabra.conf</file>
                                 </entry>
                                 <entry>
+                                    <name>/usr/share/bash-completion/completions/zabra</name>
+                                    <ruleset>files</ruleset>
+                                    <file>${work}/files/usr/share/bash-completion/completions/zabra</file>
+                                </entry>
+                                <entry>
+                                    <name>/usr/share/zsh/site-functions/_zabra</name>
+                                    <ruleset>files</ruleset>
+                                    <file>${work}/files/usr/share/zsh/site-functions/_zabra</file>
+                                </entry>
+                                <entry>
                                     <name>/usr/bin</name>
                                     <ruleset>files</ruleset>
                                     <collect>
