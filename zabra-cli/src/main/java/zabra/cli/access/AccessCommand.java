@@ -71,6 +71,10 @@ public final class AccessCommand extends Subcommand {
         UNUSED
     }
 
+    /** The actions that change nothing. */
+    private static final Set<Action> VIEWS =
+            Set.of(Action.SHOW, Action.SUGGEST, Action.RULES, Action.EXPLAIN, Action.UNUSED);
+
     /** The one action that takes each option. */
     private static final Map<String, Action> OWNERS =
             Map.of(
@@ -167,6 +171,9 @@ public final class AccessCommand extends Subcommand {
                 operand.isEmpty() || action == Action.EXPLAIN ? "" : readRules(Path.of(operand));
         AccessChanges changes = new AccessChanges(report, line);
         connection.requireOneTarget();
+        if (!VIEWS.contains(action)) {
+            connection.announce();
+        }
         return new Connections(connection)
                 .administer(servers -> {
                     AccessAdmin admin = new AccessAdmin(servers, line);

@@ -31,6 +31,7 @@ final class TargetOptions {
         if (!connect.isEmpty()) {
             connection.takeServers(String.join(",", connect));
         }
+        connection.announce();
         ClientSettings settings = connection.settings();
         return new BenchTarget(
                 connection.addresses(),

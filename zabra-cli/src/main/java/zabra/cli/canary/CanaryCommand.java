@@ -137,6 +137,7 @@ public final class CanaryCommand extends Subcommand {
                         .map(address -> ConnectString.of(address).toString())
                         .distinct()
                         .toList();
+        connection.announce();
         Connector connector = connector();
         checkChart();
         CompletableFuture<Integer> exitCode = new CompletableFuture<>();

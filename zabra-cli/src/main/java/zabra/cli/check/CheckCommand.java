@@ -215,7 +215,10 @@ public final class CheckCommand extends Subcommand {
                     "a data directory is checked without its server");
             subject = connection.location().place().toString();
         }
-        if (connection.hasServers()) {
+        if (connection.hasServers()
+                || (subject == null
+                        && (kind == null || kind == Kind.SERVERS)
+                        && connection.usesVariable())) {
             refuse(
                     subject != null || (kind != null && kind != Kind.SERVERS),
                     "--server",
@@ -251,7 +254,7 @@ public final class CheckCommand extends Subcommand {
         refuse(log != null, "--log", "it belongs to a data directory");
         refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
         List<InetSocketAddress> addresses =
-                connection.hasServers()
+                subject == null
                         ? connection.addresses()
                         : Stream.of(subject.split(",", -1)).map(this::address).toList();
         return addresses.stream().map(ServerAddress::of).toList();

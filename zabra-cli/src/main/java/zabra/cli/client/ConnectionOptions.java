@@ -39,12 +39,18 @@ public final class ConnectionOptions {
     /** Stands for the value of {@code --auth} in a command that is printed. */
     public static final String HIDDEN_LOGIN = "SCHEME:SECRET";
 
+    private static final String SERVERS_VARIABLE = "ZABRA_SERVER";
     private static final String SERVERS_DEFAULT = "localhost:2181";
 
     @Option(
             names = {"-s", "--server"},
             paramLabel = "HOST:PORT",
-            description = "The server, or several with commas (" + SERVERS_DEFAULT + ").")
+            description =
+                    "The server, or several with commas ("
+                            + SERVERS_VARIABLE
+                            + ", or else "
+                            + SERVERS_DEFAULT
+                            + ").")
     private String servers;
 
     @Option(
@@ -186,8 +192,25 @@ public final class ConnectionOptions {
         return !auth.isEmpty() || authFile != null || properties != null;
     }
 
+    /** Whether the servers come from the variable, because the command line names none. */
+    public boolean usesVariable() {
+        return !hasServers()
+                && !isLocal()
+                && !System.getenv().getOrDefault(SERVERS_VARIABLE, "").isBlank();
+    }
+
+    /** For a command that changes something: shows the servers if the user has not typed them. */
+    public void announce() {
+        if (usesVariable()) {
+            err().println("Using " + SERVERS_VARIABLE + "=" + servers());
+        }
+    }
+
     /** The value of {@code --server} as the user typed it, or its default. */
     public String serversText() {
+        if (usesVariable()) {
+            return System.getenv(SERVERS_VARIABLE).strip();
+        }
         return servers == null ? SERVERS_DEFAULT : servers;
     }
 
@@ -196,7 +219,11 @@ public final class ConnectionOptions {
         try {
             return ConnectString.parse(serversText());
         } catch (IllegalArgumentException e) {
-            throw usage("Invalid value for option '--server': " + e.getMessage());
+            throw usage(
+                    "Invalid value for "
+                            + (usesVariable() ? SERVERS_VARIABLE : "option '--server'")
+                            + ": "
+                            + e.getMessage());
         }
     }
 
@@ -204,7 +231,10 @@ public final class ConnectionOptions {
     public List<InetSocketAddress> addresses() throws IOException {
         ConnectString given = servers();
         if (!given.chroot().isEmpty()) {
-            throw new IOException("remove the path from --server, and use full paths of znodes");
+            throw new IOException(
+                    "remove the path from "
+                            + (usesVariable() ? SERVERS_VARIABLE : "--server")
+                            + ", and use full paths of znodes");
         }
         return given.servers();
     }

@@ -22,6 +22,7 @@ public final class CreateCommand extends ZnodeCommand {
 
     @Override
     void run(ZabraClient client) throws InterruptedException {
+        connection.announce();
         client.create(path, data.getBytes(StandardCharsets.UTF_8)).await();
         report.result(() -> new JsonObject().put("created", path), () -> "Created " + path);
     }

@@ -24,6 +24,7 @@ public final class DeleteCommand extends ZnodeCommand {
 
     @Override
     void run(ZabraClient client) throws InterruptedException {
+        connection.announce();
         client.delete(path, ZabraClient.ANY_VERSION).await();
         report.jsonResult(new JsonObject().put("deleted", path));
     }

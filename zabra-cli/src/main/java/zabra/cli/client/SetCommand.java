@@ -22,6 +22,7 @@ public final class SetCommand extends ZnodeCommand {
 
     @Override
     void run(ZabraClient client) throws InterruptedException {
+        connection.announce();
         client.set(path, data.getBytes(StandardCharsets.UTF_8), ZabraClient.ANY_VERSION).await();
         report.jsonResult(new JsonObject().put("path", path));
     }

@@ -128,6 +128,9 @@ public final class EnsembleCommand extends Subcommand {
         if (dryRun && request.isEmpty()) {
             throw report.usage("--dry-run needs an action");
         }
+        if (request.isPresent()) {
+            connection.announce();
+        }
         try (RemoteEnsemble live = new RemoteEnsemble(endpoints())) {
             if (action == ChangeRequest.Action.LEAD) {
                 return lead(live, request.orElseThrow().server());

@@ -69,6 +69,7 @@ public final class ImportCommand extends Subcommand {
     }
 
     private int run(Path export, String name) throws IOException, InterruptedException {
+        connection.announce();
         String servers = connection.describe();
         return new Connections(connection)
                 .run(client -> {

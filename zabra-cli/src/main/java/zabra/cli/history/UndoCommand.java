@@ -74,6 +74,7 @@ public final class UndoCommand extends Subcommand {
         }
         // A path in --server makes the search of the files miss, so that refusal must come first.
         connection.addresses();
+        connection.announce();
         try (InterruptNotice _ = merge.interruptNotice(report);
                 SourceOptions source = place.find(connection, at != null, report)) {
             return at == null ? takeBack(source) : putBack(source);

@@ -31,7 +31,8 @@ final class UndoSource {
             throws IOException, InterruptedException {
         if (!connection.isLocal()) {
             // The default of --server could be another ensemble than that of the files.
-            if (!source.isGiven() || (!hasMoment && !connection.hasServers())) {
+            if (!source.isGiven()
+                    || (!hasMoment && !connection.hasServers() && !connection.usesVariable())) {
                 throw report.usage(
                         "Give the server's zoo.cfg after the path, or give --from and --server");
             }

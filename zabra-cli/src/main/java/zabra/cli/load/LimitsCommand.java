@@ -198,6 +198,9 @@ public final class LimitsCommand extends AdminCommand {
                     "Expected list, remove NAME, or set NAME with the options of a limit");
         }
         LimitRule rule = action == Action.SET ? rule() : null;
+        if (action != Action.LIST) {
+            connection.announce();
+        }
         try {
             return run(rule);
         } catch (IOException e) {

@@ -51,6 +51,9 @@ public final class SessionCommand extends AdminCommand {
     protected int run() throws IOException, InterruptedException {
 
         checkArguments();
+        if (action == Action.DISCONNECT || action == Action.EXPIRE) {
+            connection.announce();
+        }
         return switch (action) {
             case LIST ->
                     show(

@@ -88,17 +88,25 @@ public final class LockCommand extends ScriptCommand {
         if (sessionTimeout.compareTo(Duration.ofSeconds(1)) < 0) {
             throw report.usage("--session-timeout must be at least 1s");
         }
-        LockedCommand locked = new LockedCommand(path, userCommand(words).orElseThrow(), report::warn);
+        LockedCommand locked =
+                new LockedCommand(path, userCommand(words).orElseThrow(), report::warn);
+        connection.announce();
         AtomicInteger signal = new AtomicInteger();
-        try (var _ = new StopSignals(number -> {
-            signal.set(number);
-            // The command has got Ctrl-C from the terminal, and may want to go on.
-            if (number != StopSignals.INT || !locked.isStarted() || !StopSignals.isInForeground()) {
-                locked.terminate();
-            }
-        })) {
+        try (var _ =
+                new StopSignals(number -> {
+                    signal.set(number);
+                    // The command has got Ctrl-C from the terminal, and may want to go on.
+                    if (number != StopSignals.INT
+                            || !locked.isStarted()
+                            || !StopSignals.isInForeground()) {
+                        locked.terminate();
+                    }
+                })) {
             return new Connections(connection)
-                    .runLasting(sessionTimeout, (_, _) -> {}, client -> exitCode(locked.run(client, wait)));
+                    .runLasting(
+                            sessionTimeout,
+                            (_, _) -> {},
+                            client -> exitCode(locked.run(client, wait)));
         } catch (UserCommand.StartException e) {
             return fail(e);
         } catch (IOException e) {

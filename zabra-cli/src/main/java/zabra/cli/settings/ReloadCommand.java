@@ -66,6 +66,7 @@ public final class ReloadCommand extends Subcommand {
         if (!all && connection.addresses().size() > 1) {
             throw report.usage("Name one server, or add --all");
         }
+        connection.announce();
         ReloadRun run = new ReloadRun(all);
         // The search for the members waits for a slow server, so Ctrl-C is likely then.
         try (var _ = new ShutdownHook(() -> interrupt(run))) {

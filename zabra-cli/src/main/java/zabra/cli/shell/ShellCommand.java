@@ -81,6 +81,7 @@ public final class ShellCommand extends Subcommand {
         boolean attended = console != null && console.isTerminal();
         boolean coloured = attended && System.getenv("NO_COLOR") == null;
 
+        options.announce();
         Connections.Target target = new Connections(options).target();
         String servers = options.serversText();
         Output output = new Output(report.out(), report.err(), report.isJson(), attended, coloured);
