@@ -13,6 +13,7 @@ import zabra.client.session.Driver;
 import zabra.client.session.SessionKey;
 import zabra.client.session.SessionOptions;
 import zabra.client.socket.SocketDriver;
+import zabra.protocol.Acl;
 
 /** The settings of a {@link ZabraClient}. Not thread-safe. */
 public final class ClientBuilder {
@@ -25,6 +26,7 @@ public final class ClientBuilder {
     private int requestTimeoutMillis;
     private int silenceMillis;
     private long pendingBytesMax = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
+    private List<Acl> defaultAcl = Acl.OPEN;
     private boolean readOnly;
     private boolean autoRecover;
     private Sockets sockets = Socket::new;
@@ -108,6 +110,18 @@ public final class ClientBuilder {
      */
     public ClientBuilder autoRecover(boolean value) {
         autoRecover = value;
+        return this;
+    }
+
+    /**
+     * The ACL of each new znode whose request or recipe names none. By default such znodes are open
+     * to everybody.
+     */
+    public ClientBuilder defaultAcl(List<Acl> value) {
+        if (value.isEmpty()) {
+            throw new IllegalArgumentException("defaultAcl must have at least one entry");
+        }
+        defaultAcl = List.copyOf(value);
         return this;
     }
 
@@ -200,7 +214,12 @@ public final class ClientBuilder {
                         saslRequired,
                         key);
         return new ClientSession(
-                        options, driver, new Chroot(servers.chroot()), listener, autoRecover)
+                        options,
+                        driver,
+                        new Chroot(servers.chroot()),
+                        listener,
+                        autoRecover,
+                        defaultAcl)
                 .start(pendingBytesMax);
     }
 

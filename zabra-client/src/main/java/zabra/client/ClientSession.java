@@ -20,6 +20,7 @@ import zabra.client.session.SessionEvents.End;
 import zabra.client.session.SessionMachine;
 import zabra.client.session.SessionOptions;
 import zabra.client.socket.ClientThread;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -70,6 +71,7 @@ public final class ClientSession implements SessionEvents {
     private final Delivery direct;
     private final Delivery urgent;
     private final boolean autoRecover;
+    private final List<Acl> defaultAcl;
     private final Set<Participant> locks = new LinkedHashSet<>();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private final Reply<@Nullable Void> drained = new Reply<>();
@@ -86,7 +88,9 @@ public final class ClientSession implements SessionEvents {
             Driver driver,
             Chroot chroot,
             SessionListener listener,
-            boolean autoRecover) {
+            boolean autoRecover,
+            List<Acl> defaultAcl) {
+        this.defaultAcl = defaultAcl;
         this.autoRecover = autoRecover;
         this.driver = driver;
         this.chroot = chroot;
@@ -164,6 +168,10 @@ public final class ClientSession implements SessionEvents {
 
     public SessionMachine machine() {
         return machine;
+    }
+
+    List<Acl> defaultAcl() {
+        return defaultAcl;
     }
 
     SessionState state() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -20,12 +21,17 @@ final class Multi {
     /**
      * @param absolute makes the path of a client that of the server
      */
-    static void write(JuteWriter out, List<Operation> operations, UnaryOperator<String> absolute) {
+    static void write(
+            JuteWriter out,
+            List<Operation> operations,
+            UnaryOperator<String> absolute,
+            List<Acl> defaultAcl) {
         for (Operation operation : operations) {
             String path = absolute.apply(operation.path());
             if (operation instanceof Operation.Create create) {
                 begin(out, CreateRecord.op(create.mode()));
-                CreateRecord.write(out, path, create.data(), create.mode(), create.acl());
+                List<Acl> acl = Objects.requireNonNullElse(create.acl(), defaultAcl);
+                CreateRecord.write(out, path, create.data(), create.mode(), acl);
             } else if (operation instanceof Operation.Delete delete) {
                 begin(out, OpCode.DELETE);
                 out.writeString(path).writeInt(delete.version());

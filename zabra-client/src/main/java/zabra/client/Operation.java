@@ -10,9 +10,23 @@ public sealed interface Operation {
     /** The znode, as the client names it. */
     String path();
 
-    /** Creates a znode. */
-    record Create(String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl)
-            implements Operation {}
+    /**
+     * Creates a znode.
+     *
+     * @param acl null for the {@link ZabraClient#defaultAcl} of the client that sends the multi
+     */
+    record Create(String path, byte @Nullable [] data, CreateMode mode, @Nullable List<Acl> acl)
+            implements Operation {
+        /** With the client's default ACL. */
+        public Create(String path, byte @Nullable [] data, CreateMode mode) {
+            this(path, data, mode, null);
+        }
+
+        /** A persistent znode with the client's default ACL. */
+        public Create(String path, byte @Nullable [] data) {
+            this(path, data, CreateMode.PERSISTENT);
+        }
+    }
 
     /** Deletes a znode without children; -1 stands for any version. */
     record Delete(String path, int version) implements Operation {}

@@ -64,9 +64,19 @@ public final class ZabraClient implements AutoCloseable {
         return new ClientBuilder(servers);
     }
 
-    /** Creates a persistent znode that is open to everybody. */
+    /** The ACL of each new znode whose request names none: see {@link ClientBuilder#defaultAcl}. */
+    public List<Acl> defaultAcl() {
+        return session.defaultAcl();
+    }
+
+    /** Creates a persistent znode with the {@link #defaultAcl}. */
     public Reply<Created> create(String path, byte @Nullable [] data) {
-        return create(path, data, CreateMode.PERSISTENT, Acl.OPEN);
+        return create(path, data, CreateMode.PERSISTENT);
+    }
+
+    /** Creates a znode with the {@link #defaultAcl}. */
+    public Reply<Created> create(String path, byte @Nullable [] data, CreateMode mode) {
+        return create(path, data, mode, defaultAcl());
     }
 
     /**
@@ -87,6 +97,16 @@ public final class ZabraClient implements AutoCloseable {
                 : call.refusePath(path);
     }
 
+    /** Creates a persistent znode and its missing parents, with the {@link #defaultAcl}. */
+    public Reply<Created> createWithParents(String path, byte @Nullable [] data) {
+        return createWithParents(path, data, CreateMode.PERSISTENT);
+    }
+
+    /** Creates a znode and its missing parents, with the {@link #defaultAcl}. */
+    public Reply<Created> createWithParents(String path, byte @Nullable [] data, CreateMode mode) {
+        return createWithParents(path, data, mode, defaultAcl());
+    }
+
     /**
      * Creates a znode and its missing parents. The parents are persistent, get the same ACL, and
      * stay after a failure. This takes several requests, so later calls may pass it.
@@ -96,9 +116,9 @@ public final class ZabraClient implements AutoCloseable {
         return compoundWrites().createWithParents(path, data, mode, acl);
     }
 
-    /** Replaces the data, or creates a persistent znode that is open to everybody. */
+    /** Replaces the data, or creates a persistent znode with the {@link #defaultAcl}. */
     public Reply<Stat> createOrSet(String path, byte @Nullable [] data) {
-        return createOrSet(path, data, Acl.OPEN);
+        return createOrSet(path, data, defaultAcl());
     }
 
     /**
@@ -178,6 +198,11 @@ public final class ZabraClient implements AutoCloseable {
                 path,
                 out -> out.writeString(chroot.toServer(path)).writeInt(Math.max(0, znodesMax)),
                 in -> null);
+    }
+
+    /** Like {@link #createIfNotExists(String, byte[], List)}, with the {@link #defaultAcl}. */
+    public Reply<Void> createIfNotExists(String path, byte @Nullable [] data) {
+        return createIfNotExists(path, data, defaultAcl());
     }
 
     /**
@@ -322,7 +347,7 @@ public final class ZabraClient implements AutoCloseable {
         return call(
                 OpCode.MULTI,
                 null,
-                out -> Multi.write(out, all, chroot::toServer),
+                out -> Multi.write(out, all, chroot::toServer, defaultAcl()),
                 in -> Multi.read(in, all, chroot::toClient));
     }
 

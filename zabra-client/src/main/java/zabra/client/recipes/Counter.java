@@ -36,9 +36,9 @@ public final class Counter {
     private final AtomicReference<CompletableFuture<?>> last =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-    /** A counter whose znode is open to everybody. */
+    /** A counter whose znode has the client's default ACL. */
     public Counter(ZabraClient client, String path) {
-        this(client, path, Acl.OPEN);
+        this(client, path, client.defaultAcl());
     }
 
     /** A counter whose znode has this ACL. */

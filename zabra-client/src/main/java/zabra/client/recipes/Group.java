@@ -47,7 +47,7 @@ public final class Group implements AutoCloseable {
 
     /** Starts to follow the members, without joining. */
     public static Group start(ZabraClient client, String path) {
-        return start(client, path, Acl.OPEN, (znode, before, after) -> {});
+        return start(client, path, client.defaultAcl(), (znode, before, after) -> {});
     }
 
     /**

@@ -36,9 +36,9 @@ import zabra.protocol.Paths;
 public final class LeaderElection {
     private final Location location;
 
-    /** An election whose znodes are open to everybody. */
+    /** An election whose znodes have the client's default ACL. */
     public LeaderElection(ZabraClient client, String path) {
-        this(client, path, Acl.OPEN);
+        this(client, path, client.defaultAcl());
     }
 
     /** An election whose znodes have this ACL. */

@@ -38,9 +38,11 @@ public final class Lock {
     private final Location location;
     private final LockQueue queue;
 
-    /** A lock whose znodes are open to everybody. Missing parents are created as containers. */
+    /**
+     * A lock whose znodes have the client's default ACL. Missing parents are created as containers.
+     */
     public Lock(ZabraClient client, String path) {
-        this(client, path, Acl.OPEN);
+        this(client, path, client.defaultAcl());
     }
 
     /** A lock whose znodes have this ACL. All contenders need READ, CREATE and DELETE. */

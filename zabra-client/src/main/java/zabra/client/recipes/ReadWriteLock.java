@@ -21,9 +21,9 @@ import zabra.protocol.Acl;
 public final class ReadWriteLock {
     private final Location location;
 
-    /** A lock whose znodes are open to everybody. */
+    /** A lock whose znodes have the client's default ACL. */
     public ReadWriteLock(ZabraClient client, String path) {
-        this(client, path, Acl.OPEN);
+        this(client, path, client.defaultAcl());
     }
 
     /** A lock whose znodes have this ACL. */

@@ -36,9 +36,9 @@ public final class Semaphore {
 
     private final LockQueue holders;
 
-    /** A semaphore whose znodes are open to everybody. */
+    /** A semaphore whose znodes have the client's default ACL. */
     public Semaphore(ZabraClient client, String path, int permits) {
-        this(client, path, permits, Acl.OPEN);
+        this(client, path, permits, client.defaultAcl());
     }
 
     /** A semaphore whose znodes have this ACL. */

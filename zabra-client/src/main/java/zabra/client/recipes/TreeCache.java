@@ -10,7 +10,6 @@ import zabra.client.ClientException;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
-import zabra.protocol.Acl;
 
 /**
  * A copy of a znode and everything below it, which follows the changes.
@@ -83,7 +82,7 @@ public final class TreeCache implements AutoCloseable {
             ZabraClient client, String path, boolean recursive, Listener listener) {
         TreeLoader loader =
                 new TreeLoader(
-                        Location.of(client, path, Acl.OPEN),
+                        Location.of(client, path, client.defaultAcl()),
                         recursive,
                         Objects.requireNonNull(listener, "listener"));
         loader.start();
