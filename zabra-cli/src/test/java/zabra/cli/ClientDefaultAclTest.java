@@ -10,6 +10,7 @@ import zabra.client.CreateMode;
 import zabra.client.Operation;
 import zabra.client.ZabraClient;
 import zabra.client.recipes.Counter;
+import zabra.client.recipes.EphemeralZnode;
 import zabra.client.recipes.Group;
 import zabra.client.recipes.LeaderElection;
 import zabra.client.recipes.Lock;
@@ -27,9 +28,12 @@ final class ClientDefaultAclTest {
 
     @Test
     void eachCreateAndEachRecipeUsesIt(@TempDir Path data) throws Exception {
-        try (ZabraServer server = TestServer.start(data, "preAllocSize=0", "keeper.extensions=true");
+        try (ZabraServer server =
+                        TestServer.start(data, "preAllocSize=0", "keeper.extensions=true");
                 ZabraClient client =
-                        ZabraClient.to("127.0.0.1:" + server.clientPort()).defaultAcl(OWN).connect()) {
+                        ZabraClient.to("127.0.0.1:" + server.clientPort())
+                                .defaultAcl(OWN)
+                                .connect()) {
             client.create("/a", DATA).await();
             client.create("/a/ephemeral", DATA, CreateMode.EPHEMERAL).await();
             client.createWithParents("/a/parent/child", DATA).await();
@@ -38,13 +42,15 @@ final class ClientDefaultAclTest {
             client.multi(
                             List.of(
                                     new Operation.Create("/a/multi", DATA),
-                                    new Operation.Create("/open", DATA, CreateMode.EPHEMERAL, Acl.OPEN)))
+                                    new Operation.Create(
+                                            "/open", DATA, CreateMode.EPHEMERAL, Acl.OPEN)))
                     .await();
             new Lock(client, "/a/lock").acquire();
             new ReadWriteLock(client, "/a/shared").readLock().acquire();
             new Semaphore(client, "/a/permits", 2).permit().acquire();
             new LeaderElection(client, "/a/leader").campaign("me");
             new Counter(client, "/a/counter").add(1).await();
+            EphemeralZnode.start(client, "/a/kept/me", DATA).created().await();
             Group.start(client, "/a/group").join("me", DATA).await();
 
             assertSubtreeHasOwnAcl(client, "/a");
@@ -52,7 +58,8 @@ final class ClientDefaultAclTest {
         }
     }
 
-    private static void assertSubtreeHasOwnAcl(ZabraClient client, String path) throws InterruptedException {
+    private static void assertSubtreeHasOwnAcl(ZabraClient client, String path)
+            throws InterruptedException {
         assertThat(client.getAcl(path).await().acl()).as(path).isEqualTo(OWN);
         for (String name : client.children(path).await().names()) {
             assertSubtreeHasOwnAcl(client, Paths.child(path, name));

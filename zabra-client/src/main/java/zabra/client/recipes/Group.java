@@ -107,14 +107,8 @@ public final class Group implements AutoCloseable {
             throw new IllegalStateException(
                     closed ? "the group is closed" : id + " has already joined");
         }
-        Presence presence = new Presence(location, id, location.checkSize(data).clone());
+        Presence presence = Presence.start(location, id, data, "join");
         joined.put(id, presence);
-        presence.created.whenComplete((done, failure) -> {
-            if (failure != null) {
-                presence.leave();
-            }
-        });
-        presence.start();
         return presence.created;
     }
 

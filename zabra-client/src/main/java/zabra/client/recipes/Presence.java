@@ -14,7 +14,7 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Stat;
 
-/** Keeps the ephemeral znode of one member of a {@link Group}. */
+/** Keeps one ephemeral znode: an {@link EphemeralZnode}, or a member of a {@link Group}. */
 final class Presence extends Recipe {
     private static final int UPDATES_MAX = 10_000;
 
@@ -39,11 +39,23 @@ final class Presence extends Recipe {
      */
     private boolean mayOwn;
 
-    Presence(Location group, String id, byte[] data) {
-        super(group, "join");
-        znode = Paths.child(path, id);
+    private Presence(Location parent, String name, byte[] data, String operation) {
+        super(parent, operation);
+        znode = Paths.child(path, name);
         this.data = data;
         newestData = data;
+    }
+
+    /** Starts to keep the znode. Cancelling {@link #created} ends that. Any thread. */
+    static Presence start(Location parent, String name, byte[] data, String operation) {
+        Presence presence = new Presence(parent, name, parent.checkSize(data).clone(), operation);
+        presence.created.whenComplete((done, failure) -> {
+            if (failure != null) {
+                presence.leave();
+            }
+        });
+        presence.start();
+        return presence;
     }
 
     @Override
@@ -157,14 +169,13 @@ final class Presence extends Recipe {
     }
 
     private void onLeft() {
-        onFailure(failure(ErrorCode.APIERROR, "the group is closed"));
+        onFailure(failure(ErrorCode.APIERROR, "the recipe is closed"));
     }
 
     @Override
     void onFailure(ClientException failure) {
         if (created.isDone() && !leaving) {
-            // The caller of join has its result and would not learn of this, so the member keeps
-            // trying.
+            // The caller has its result and would not learn of this, so the recipe keeps trying.
             takeUpdates(updates.size(), result -> fail(result, failure));
             retry();
         } else {
