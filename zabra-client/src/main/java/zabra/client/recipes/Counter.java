@@ -30,6 +30,8 @@ import zabra.protocol.ErrorCode;
  */
 public final class Counter {
     private static final int PENDING_MAX = 100_000;
+    private static final int FIRST_PAUSE_MILLIS = 8;
+    private static final int PAUSE_MILLIS_MAX = 256;
 
     private final Location location;
     private final AtomicInteger pending = new AtomicInteger();
@@ -76,6 +78,7 @@ public final class Counter {
         private final long delta;
         private final BooleanSupplier expired = session.replacement();
         private boolean writing;
+        private int pauseMillis = FIRST_PAUSE_MILLIS;
 
         Addition(Location location, String operation, long delta) {
             super(location, operation);
@@ -152,10 +155,17 @@ public final class Counter {
                 createParent(path);
             } else {
                 switch (error.code()) {
-                    case BADVERSION, NODEEXISTS, NONODE -> wake();
+                    case BADVERSION -> pause();
+                    case NODEEXISTS, NONODE -> wake();
                     default -> retryOrFail(error);
                 }
             }
+        }
+
+        /** Clients that repeated at once would all collide again, and only one would succeed. */
+        private void pause() {
+            wakeAfter(driver.random().nextInt(pauseMillis));
+            pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
         }
 
         @Override

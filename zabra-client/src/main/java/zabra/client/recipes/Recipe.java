@@ -87,6 +87,17 @@ abstract class Recipe implements ClientSession.Participant {
         pausing = true;
     }
 
+    /** Asks for another step after this time. The pause counts like a request without a reply. */
+    final void wakeAfter(long millis) {
+        unanswered++;
+        driver.schedule(
+                millis,
+                () -> {
+                    unanswered--;
+                    wake();
+                });
+    }
+
     private void stepIfDue() {
         if (stepWanted && unanswered == 0 && !pausing && !finished) {
             stepWanted = false;
