@@ -29,7 +29,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.fixtures.OwnPorts;
 import zabra.interop.server.Await;
-import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
 
 /**
@@ -43,6 +42,7 @@ import zabra.interop.server.ServerKind;
 final class LockLoopsTest {
     private static final int LOOPS = Integer.getInteger("interop.loops", 3);
     private static final int ROUNDS = Integer.getInteger("interop.rounds", 1);
+    private static final String ZABRA = Path.of("../../bin/zabra").toAbsolutePath().toString();
     private static final String LOCK = "/locks/shared";
     private static final String VALUES = "/values";
 
@@ -146,8 +146,9 @@ final class LockLoopsTest {
             relays.add(new Relay(host, port, new InetSocketAddress(host, target)));
             servers.add("127.0.0.1:" + port);
         }
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script, "sh");
-        builder.command().addAll(JavaCommand.of("zabra.cli.Main", Map.of(), 64, List.of()));
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script, "sh", ZABRA);
+        builder.environment().put("ZABRA_NO_BUILD", "1");
+        builder.environment().put("ZABRA_JAVA_HOME", System.getProperty("java.home"));
         builder.environment()
                 .putAll(Map.of("LOOP", name, "ZABRA_SERVER", String.join(",", servers)));
         builder.directory(home.toFile())
@@ -213,7 +214,7 @@ final class LockLoopsTest {
         Await.until(
                 "the loops get the lock",
                 Ensemble.PATIENCE.multipliedBy(3),
-                () -> tokens().size() >= wanted);
+                () -> !exitCodes().isEmpty() && tokens().size() >= wanted);
     }
 
     private void cutOffAHolder(List<Caller> loops) throws IOException {
@@ -252,16 +253,23 @@ final class LockLoopsTest {
                                 .equals(stored));
     }
 
+    /** Counts the exit codes, and fails if one has another cause than the faults. */
+    private Map<String, Integer> exitCodes() throws IOException {
+        Map<String, Integer> codes = new TreeMap<>();
+        for (int i = 0; i < LOOPS; i++) {
+            List<String> own = lines("codes." + i);
+            assertThat(own).as("loop %d said %s", i, lines(i + ".err")).isSubsetOf("0", "69", "76");
+            own.forEach(code -> codes.merge(code, 1, Integer::sum));
+        }
+        return codes;
+    }
+
     private void judge() throws IOException {
         List<String> turns = turns();
         assertThat(turns).as("no holder works on after another has begun").doesNotHaveDuplicates();
         assertThat(tokens()).isSorted();
         assertThat(turns).contains("ann0", "bob0");
-        Map<String, Integer> codes = new TreeMap<>();
-        for (int i = 0; i < LOOPS; i++) {
-            lines("codes." + i).forEach(code -> codes.merge(code, 1, Integer::sum));
-        }
-        assertThat(codes.keySet()).isSubsetOf("0", "69", "76");
+        Map<String, Integer> codes = exitCodes();
         assertThat(codes.get("76")).isGreaterThanOrEqualTo(ROUNDS);
         Map<String, Integer> watched = new TreeMap<>();
         lines("watch.out")
