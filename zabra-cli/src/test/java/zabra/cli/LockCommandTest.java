@@ -141,6 +141,13 @@ final class LockCommandTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems may lack C.UTF-8")
+    void withoutALocaleTheArgumentsMayBeUtf8() throws Exception {
+        String inner = "bin/zabra lock /b -s " + address() + " -- echo $(printf '\\303\\274')";
+        assertThat(lock("--", "sh", "-c", inner).end()).isEqualTo(new Run(0, "ü\n", ""));
+    }
+
+    @Test
     void theCommandSeesTheVariablesOfTheUser() throws Exception {
         Map<String, String> own =
                 Map.of(
