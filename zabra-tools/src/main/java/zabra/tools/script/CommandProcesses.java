@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Finds and stops a command and the processes that it has started. A process whose parent has ended
@@ -25,6 +26,7 @@ final class CommandProcesses {
     static final String MARKS = "ZABRA_LOCK_MARKS";
 
     private static final long POLL_MILLIS = 20;
+    private static final int LOADING_MILLIS = 100;
 
     /** A killed process may need this long to leave the kernel. */
     private static final long END_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -44,9 +46,15 @@ final class CommandProcesses {
 
     /** Looks for new processes, and returns all that run. */
     synchronized List<ProcessHandle> find() {
+        List<ProcessHandle> found = search();
+        // A daemon may have forked and ended while the first search read the processes.
+        return found.isEmpty() ? search() : found;
+    }
+
+    private List<ProcessHandle> search() {
         Map<ProcessHandle, List<ProcessHandle>> children = new HashMap<>();
         for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
-            if (read(process, "environ").contains(mark)) {
+            if (environment(process).contains(mark)) {
                 known.add(process);
             }
             process.parent()
@@ -73,6 +81,23 @@ final class CommandProcesses {
     private static boolean isZombie(ProcessHandle process) {
         String status = read(process, "status");
         return status.contains("\nState:\tZ") && status.contains("\nThreads:\t1\n");
+    }
+
+    /** Waits for a process that is loading its program, because Linux shows nothing of it then. */
+    private static String environment(ProcessHandle process) {
+        String text = read(process, "environ");
+        if (!text.isEmpty()) {
+            return text;
+        }
+        for (int tries = 0; tries < LOADING_MILLIS && isLoading(process); tries++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        return read(process, "environ");
+    }
+
+    private static boolean isLoading(ProcessHandle process) {
+        return Files.exists(Path.of("/proc", Long.toString(process.pid()), "exe"))
+                && read(process, "cmdline").isEmpty();
     }
 
     private static String read(ProcessHandle process, String file) {

@@ -153,14 +153,14 @@ public final class LockedCommand {
             Process process = start(grant);
             pid = process.pid();
             tellWatchdog();
-            boolean hasEnded;
-            do {
-                hasEnded = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                if (!renew()) {
-                    return stop();
+            boolean hasEnded = false;
+            while (renew()) {
+                if (hasEnded) {
+                    return endChildren() ? new End.Exited(process.exitValue()) : stop();
                 }
-            } while (!hasEnded);
-            return endChildren() ? new End.Exited(process.exitValue()) : stop();
+                hasEnded = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            return stop();
         }
 
         /** Stops what the command has left behind. Returns whether the lock has lasted. */
