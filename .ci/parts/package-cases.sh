@@ -113,6 +113,15 @@ sample_is_whole_after_a_kill() { # deb rpm
     grep '^dataDir=' "$CONF/zoo.cfg"
 }
 
+settings_of_the_backup_are_private_and_stay() { # deb rpm
+    install_zabra
+    [[ $(stat -c '%a %U %G' /etc/zookeeper/backup.env) == '640 root zookeeper' ]]
+    write /etc/zookeeper/backup.env
+    install_zabra
+    remove_zabra
+    kept /etc/zookeeper/backup.env
+}
+
 flags_are_taken_over_after_a_reboot_before_the_configuration() { # deb
     install_zookeeper
     dpkg --unpack /packages/zabra.deb

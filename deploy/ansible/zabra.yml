@@ -139,3 +139,36 @@
   any_errors_fatal: true
   vars: *vars
   tasks: *tasks
+
+- name: Set up the continuous backup
+  hosts: zabra
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Take the servers that have a store
+      when: zabra_backup_store is defined
+      # The files have secrets.
+      diff: false
+      block:
+        - name: Copy the key
+          when: zabra_backup_key is defined
+          ansible.builtin.copy:
+            {src: "{{ zabra_backup_key }}", dest: /etc/zookeeper/backup.key, owner: root, group: zookeeper, mode: "0640"}
+          register: key
+        - name: Try the store, and write the settings
+          ansible.builtin.template:
+            src: backup.env.j2
+            dest: /etc/zookeeper/backup.env
+            owner: root
+            group: zookeeper
+            mode: "0640"
+            validate: >-
+              systemd-run --quiet --pipe --collect --uid=zookeeper --property=EnvironmentFile=%s
+              /usr/lib/zabra/bin/launcher/backup-service --dry-run
+          register: settings
+        - name: Start the backup
+          ansible.builtin.systemd:
+            name: zabra-backup
+            enabled: true
+            state: "{{ 'restarted' if key.changed or settings.changed else 'started' }}"

@@ -60,6 +60,12 @@ make_configuration() {
     mv "$conf/zoo.cfg.zabra-new" "$conf/zoo.cfg"
 }
 
+# make_backup_settings: the sample sets nothing. The file will have secrets, so only root and the server's user may read it.
+make_backup_settings() {
+    [ -e /etc/zookeeper/backup.env ] || [ -L /etc/zookeeper/backup.env ] ||
+        install -g zookeeper -m 0640 /usr/lib/zabra/backup.env /etc/zookeeper/backup.env
+}
+
 # detach_configuration: replaces a link to the directory of ZooKeeper's package with a copy. Removing that package would
 # delete the files.
 detach_configuration() {
