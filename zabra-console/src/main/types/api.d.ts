@@ -159,6 +159,22 @@ type AccessReport = {
   wouldRefuse: AccessRefusals;
 };
 
+/** A part of the data from `offset` on, and the first of the ACL's `entries`. */
+type PastValue = { data: string | null; offset: number; bytes: number; acl: AclEntry[]; entries: number };
+type PastChange = {
+  zxid: string;
+  time: number;
+  kind: "create" | "set" | "acl" | "delete";
+  ephemeral: boolean;
+  before: PastValue | null;
+  after: PastValue | null;
+  undo: string | null;
+  /** Only for administrators. */
+  who?: string;
+};
+/** The last piece has no `ticket`, and says when the server's files `begin`. */
+type HistoryPiece = { changes: PastChange[]; ticket: string | null; begin: number | null; undo: string };
+
 /** Each call with its request and its reply. */
 type Calls = {
   state: [object, { user: User; server: Server | null }];
@@ -171,6 +187,7 @@ type Calls = {
   export: [{ path: string }, ExportPiece];
   "export-next": [{ ticket: string }, ExportPiece];
   "export-end": [{ ticket: string }, object];
+  history: [{ path: string; ticket?: string }, HistoryPiece];
   acl: [{ path: string }, ZnodeAcl];
   get: [{ path: string }, Znode];
   create: [{ path: string; data: string | null; sequential: boolean; acl: AclEntry[] }, { path: string }];

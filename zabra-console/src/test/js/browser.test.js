@@ -1,14 +1,17 @@
 // Uses the console of a follower in Chromium. The tests share three servers, which the last test kills.
 
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer, request } from "node:http";
+import { dirname } from "node:path";
 import { after, afterEach, beforeEach, test } from "node:test";
+import { promisify } from "node:util";
 import { gzipSync } from "node:zlib";
 import { connect } from "./client.js";
-import { startBrowser, startEnsemble, zabra } from "./ensemble.js";
+import { startBrowser, startEnsemble, ZABRA, zabra } from "./ensemble.js";
 
 const [{ follower, other, leader, stop }, browser] = await Promise.all([startEnsemble(), startBrowser()]);
 const client = await connect(follower.port);
@@ -115,6 +118,39 @@ test("creates, edits and deletes a znode", async () => {
   await click("Delete");
   await submit("Delete");
   await assert.rejects(client.get("/city"), NO_NODE);
+});
+
+test("shows the history of a deleted znode, and its command brings the value back through a shell", async () => {
+  const path = "/it's $HOME; <b>";
+  await client.create(path, "first");
+  for (let count = 1; count <= 20; count++) await client.set(path, `<i>value ${count}`);
+  await client.delete(path);
+  await open("tree");
+  await click("History");
+  await page.getByRole("textbox", { name: "Path of a znode" }).fill(path);
+  await click("Search");
+  await see("Deleted", "History");
+  await see("<i>value 20", "History");
+  assert.equal(await page.locator(".change").count(), 20);
+  await click("Search older");
+  await see("Created", "History");
+  await see("no older changes", "History");
+  assert.equal(await page.locator(".change").count(), 22);
+
+  /** @param {number} index of the change */
+  async function undo(index) {
+    const change = page.locator(".change").nth(index);
+    await change.getByText("Undo", { exact: true }).click();
+    const command = await change.locator(".command").last().innerText();
+    const env = { ...process.env, PATH: `${dirname(ZABRA)}:${process.env.PATH}` };
+    await promisify(execFile)("sh", ["-c", `${command} --yes`], { cwd: dirname(follower.config), env });
+    return String(await client.get(path));
+  }
+  assert.equal(await undo(0), "<i>value 20");
+  assert.equal(await undo(20), "first");
+  await click("Close history");
+  await see("first", "Data");
+  await client.delete(path);
 });
 
 test("a save keeps null, line ends and bytes, also after a switch between text and hex", async () => {

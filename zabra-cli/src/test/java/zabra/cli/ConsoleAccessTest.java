@@ -46,6 +46,7 @@ class ConsoleAccessTest {
                     "export",
                     "export-next",
                     "export-end",
+                    "history",
                     "acl",
                     "capacity",
                     "session-list",

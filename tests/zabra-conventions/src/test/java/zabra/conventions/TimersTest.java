@@ -30,6 +30,7 @@ final class TimersTest {
                     "zabra.server.telemetry.events.PauseMonitor",
                     // They pause during work that ends.
                     "zabra.network.quorum.ServerPort",
+                    "zabra.server.console.SearchPace",
                     "zabra.server.data.Scrubber",
                     "zabra.server.run.SnapshotThread",
                     "zabra.server.serving.ensemble.PortRebinder",

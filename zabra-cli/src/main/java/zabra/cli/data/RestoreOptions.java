@@ -17,6 +17,7 @@ import zabra.cli.terminal.Report;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.protocol.Zxid;
 import zabra.recovery.Request.EpochChoice;
+import zabra.server.data.history.ShellLine;
 import zabra.tools.backup.ObjectStore;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
@@ -27,7 +28,6 @@ import zabra.tools.history.Moment;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Source;
 import zabra.tools.recovery.NewTree;
-import zabra.tools.recovery.ShellLine;
 
 /** The options of {@code zabra restore}, and the request that they make. */
 final class RestoreOptions {
@@ -271,7 +271,7 @@ final class RestoreOptions {
 
     /** The command that gives this state on every server, or refuses. */
     String command(NewTree restored) {
-        ShellLine line = ShellLine.restore(directories.location()).add("--replace");
+        ShellLine line = directories.location().restoreLine().add("--replace");
         if (create) {
             line.add("--create");
         }

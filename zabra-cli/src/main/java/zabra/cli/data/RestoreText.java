@@ -15,7 +15,6 @@ import zabra.storage.RestoreMark;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Point;
 import zabra.tools.recovery.RuleChange;
-import zabra.tools.recovery.ShellLine;
 
 /** The lines that all kinds of restore print. */
 final class RestoreText {
@@ -133,7 +132,7 @@ final class RestoreText {
 
     /** The command that undoes the restore with this zxid. */
     String backCommand(long zxid) {
-        return ShellLine.restore(tool.location()).add("--back", Zxid.toString(zxid)).toString();
+        return tool.location().restoreLine().add("--back", Zxid.toString(zxid)).toString();
     }
 
     /** Prints the command that undoes the last restore, unless the server had no data before. */

@@ -19,9 +19,10 @@ import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Report;
 import zabra.peer.access.TypedPath;
 import zabra.protocol.Paths;
+import zabra.server.data.history.Change;
 import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.data.Ticker;
-import zabra.tools.history.Change;
+import zabra.tools.history.ChangeText;
 import zabra.tools.history.Clients;
 import zabra.tools.history.LogFilter;
 import zabra.tools.history.LogSearch;
@@ -197,7 +198,7 @@ final class SearchOptions {
     }
 
     private static void print(Change change, Clients clients, Report report) {
-        List<SessionRecord> known = clients.of(change.txn().sessionId());
-        report.result(() -> change.json(known), () -> change.text(known));
+        ChangeText text = new ChangeText(change, clients.of(change.txn().sessionId()));
+        report.result(text::json, text::line);
     }
 }

@@ -7,8 +7,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import zabra.cli.client.ConnectionOptions;
 import zabra.protocol.Zxid;
+import zabra.server.data.history.ShellLine;
 import zabra.tools.history.Choice;
-import zabra.tools.recovery.ShellLine;
 
 /** Writes the user's undo command again, with another choice and without {@code --yes}. */
 record UndoLine(ParseResult typed) {

@@ -79,7 +79,7 @@ final class TreeApi {
                 .put("stat", json(Stat.read(reply)));
     }
 
-    private static List<JsonObject> json(List<Acl> acl) {
+    static List<JsonObject> json(List<Acl> acl) {
         return acl.stream()
                 .map(entry ->
                         new JsonObject()

@@ -136,6 +136,27 @@ public final class TreeBrowser {
         return read(path, Need.READ, new ZnodeView(), identities, () -> true).isPresent();
     }
 
+    /**
+     * The last transaction in the tree. Fails if the rules, or the ACL of a znode that exists, do
+     * not let the user read this path then.
+     */
+    long zxidUnlessUnreadable(String path, List<Id> identities) throws ApiException {
+        access.of(identities).tried(path, Need.READ);
+        ZnodeView view = new ZnodeView();
+        return lock.read(() ->
+                        !tree.isUnloaded()
+                                        && (!tree.find(path, view)
+                                                || acls.allows(view.acl(), Acl.READ, identities))
+                                        && access.of(identities).allows(path, Need.READ)
+                                ? Optional.of(tree.lastZxid())
+                                : Optional.<Long>empty())
+                .orElseThrow(() -> ApiException.of(ErrorCode.NOAUTH));
+    }
+
+    Acls acls() {
+        return acls;
+    }
+
     /** Returns false if the znode is gone, or the user may not read it. */
     @SuppressWarnings("ThreadPriorityCheck") // Health pages share the carrier threads.
     private boolean visit(

@@ -1,7 +1,7 @@
 package zabra.tools.access;
 
 import java.util.List;
-import zabra.tools.recovery.ShellLine;
+import zabra.server.data.history.ShellLine;
 
 /**
  * Writes the commands that {@code zabra access} suggests, so that the user can paste them.

@@ -15,6 +15,7 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.DirectoryIdentity;
+import zabra.server.data.history.ShellLine;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StoredHistory;
@@ -40,6 +41,12 @@ public record DataLocation(Path place, Path log) {
     /** Whether a configuration says where the files are. */
     public boolean isConfigured() {
         return Files.isRegularFile(place);
+    }
+
+    /** The beginning of a restore for these directories. */
+    public ShellLine restoreLine() {
+        ShellLine line = new ShellLine("restore").add(place);
+        return log == null ? line : line.add("--log", log);
     }
 
     /** Whether the user or the configuration names the log directory. */

@@ -7,6 +7,7 @@ import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.server.data.history.Change;
 import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.text.Dates;
 

@@ -3,6 +3,7 @@ package zabra.tools.history;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import zabra.server.data.history.Change;
 
 /** Groups changes of znodes into runs, and passes the runs on in the order of their ends. */
 public final class ChangeRuns implements Consumer<Change> {

@@ -11,6 +11,7 @@ import zabra.protocol.Paths;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.server.data.history.Change;
 
 /**
  * Divides the deletes inside a subtree into runs. A run ends with a pause, with its session, or

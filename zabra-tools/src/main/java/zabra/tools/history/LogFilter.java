@@ -2,6 +2,7 @@ package zabra.tools.history;
 
 import java.util.Set;
 import java.util.function.Predicate;
+import zabra.server.data.history.Change;
 
 /**
  * Selects changes. All conditions must hold. An empty set selects everything.

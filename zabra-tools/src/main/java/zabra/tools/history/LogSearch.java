@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.server.data.history.Change;
 import zabra.storage.LogCursor;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;

@@ -11,6 +11,7 @@ import zabra.protocol.Paths;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.server.data.history.Change;
 
 /** Finds all that one session has changed inside a subtree. One thread. */
 public final class SessionSearch {

@@ -15,6 +15,7 @@ import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.server.data.history.Change;
 
 /**
  * The changes of a subtree and of its ancestors, from one transaction to the end of the log. They

@@ -3,6 +3,7 @@ package zabra.tools.history;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.json.JsonObject;
+import zabra.server.data.history.Change;
 import zabra.server.telemetry.audit.SessionRecord;
 import zabra.tools.files.ZnodeValue;
 
@@ -15,7 +16,7 @@ import zabra.tools.files.ZnodeValue;
 public record ValueChange(Change change, ZnodeValue before, ZnodeValue after) {
     /** The line of the change, and below it the old and the new lines of the value. */
     public String text(List<SessionRecord> clients) {
-        List<String> lines = new ArrayList<>(List.of(change.text(clients)));
+        List<String> lines = new ArrayList<>(List.of(new ChangeText(change, clients).line()));
         if (before == null && change.kind() != Change.Kind.CREATE) {
             lines.add("  These files do not have the old value. A backup may have it.");
         }
@@ -36,7 +37,7 @@ public record ValueChange(Change change, ZnodeValue before, ZnodeValue after) {
     }
 
     public JsonObject json(List<SessionRecord> clients) {
-        JsonObject json = change.json(clients);
+        JsonObject json = new ChangeText(change, clients).json();
         return before == null ? json : json.put("before", before.json(change.path()));
     }
 }

@@ -5,9 +5,10 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
 import zabra.protocol.Acl;
-import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.Txn;
+import zabra.server.data.history.Change;
+import zabra.server.data.history.KnownValue;
 import zabra.tools.files.ZnodeValue;
 
 /**
@@ -19,11 +20,7 @@ public final class ValueTrail {
     private final String path;
     private final Replay replay;
     private final Scratch room;
-    private Slice data;
-    private boolean knowsData;
-
-    /** Null if it is unknown. */
-    private List<Acl> acl;
+    private KnownValue known = new KnownValue();
 
     /** No tree is built before this zxid; -1 until a tree is needed. */
     private long nextTreeZxid = -1;
@@ -50,36 +47,15 @@ public final class ValueTrail {
 
     /** After a warning of the search, changes may be missing. */
     private void forget() {
-        data = null;
-        knowsData = false;
-        acl = null;
+        known = new KnownValue();
         nextTreeZxid = -1;
     }
 
     /** Takes the next change of the log, whichever znode it concerns. */
     private void apply(Change change) {
-        if (!change.path().equals(path)) {
-            return;
+        if (change.path().equals(path)) {
+            known.apply(change);
         }
-        if (change.part() instanceof Txn.WithData write) {
-            data = copy(write.data());
-            knowsData = true;
-        }
-        acl =
-                switch (change.part()) {
-                    case Txn.Create t -> t.acl();
-                    case Txn.CreateContainer t -> t.acl();
-                    case Txn.CreateTtl t -> t.acl();
-                    case Txn.SetAcl t -> t.acl();
-                    case Txn.Delete _,
-                            Txn.SetData _,
-                            Txn.Check _,
-                            Txn.CreateSession _,
-                            Txn.CloseSession _,
-                            Txn.Failed _,
-                            Txn.Multi _ ->
-                            acl;
-                };
     }
 
     /** The same for a change of this znode whose values the caller wants. */
@@ -87,7 +63,7 @@ public final class ValueTrail {
         boolean creates = change.kind() == Change.Kind.CREATE;
         if (!creates
                 && (!knowsWhatChanges(change)
-                        || (change.kind() == Change.Kind.DELETE && acl == null))) {
+                        || (change.kind() == Change.Kind.DELETE && known.acl() == null))) {
             readTreeBefore(change.txn().zxid());
         }
         ZnodeValue before = !creates && knowsWhatChanges(change) ? value(change) : null;
@@ -97,13 +73,14 @@ public final class ValueTrail {
     }
 
     private boolean knowsWhatChanges(Change change) {
-        return change.kind() == Change.Kind.ACL ? acl != null : knowsData;
+        return change.kind() == Change.Kind.ACL ? known.acl() != null : known.knowsData();
     }
 
     /** The parts of the value that the change concerns. */
     private ZnodeValue value(Change change) {
+        List<Acl> acl = known.acl();
         return new ZnodeValue(
-                change.kind() == Change.Kind.ACL ? null : data,
+                change.kind() == Change.Kind.ACL ? null : known.data(),
                 acl == null || change.part() instanceof Txn.SetData ? List.of() : acl);
     }
 
@@ -124,9 +101,7 @@ public final class ValueTrail {
                     znode = cursor.next();
                 }
                 if (znode != null) {
-                    data = knowsData ? data : copy(znode.data());
-                    knowsData = true;
-                    acl = acl == null ? znode.acl() : acl;
+                    known.complete(znode.data(), znode.acl());
                 }
             }
         } catch (MissingMomentException e) {
@@ -135,10 +110,5 @@ public final class ValueTrail {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** The reader of a file may use its buffer again. */
-    private static Slice copy(Slice bytes) {
-        return bytes == null ? null : Slice.of(bytes.toByteArray());
     }
 }

@@ -95,7 +95,6 @@ final class RefusedException extends IOException {
                 + " --from saved-N. Otherwise stop all servers, and go back on the others. This"
                 + " command then lets this server copy the tree of the others:\n"
                 + "  "
-                + ShellLine.restore(server)
-                        .add("--back", Zxid.toString(refusal.zxid()), "--replace");
+                + server.restoreLine().add("--back", Zxid.toString(refusal.zxid()), "--replace");
     }
 }

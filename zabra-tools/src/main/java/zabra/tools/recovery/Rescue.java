@@ -22,6 +22,7 @@ import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.MissingLog;
+import zabra.server.data.history.ShellLine;
 import zabra.server.serving.ensemble.StoredMembership;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.Txn;
+import zabra.server.data.history.Change;
 import zabra.tools.files.ZnodeValue;
 
 /** Old values come from a snapshot if the log lacks them, and are never guessed. */

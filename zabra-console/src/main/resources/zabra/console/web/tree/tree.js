@@ -1,10 +1,11 @@
 // The view Tree. In its URL, `path` is the selected znode. The list shows its children, or those of `in`.
-// The list begins `after` a name, or shows the names `around` one.
+// The list begins `after` a name, or shows the names `around` one. With `history`, the znode's past replaces its details.
 
 import { h } from "preact";
 import { useState } from "preact/hooks";
 import { hasCode, useCall } from "../api.js";
 import { link } from "../route.js";
+import { useLogin } from "../token.js";
 import { openDialog } from "../ui/form.js";
 import { brief } from "../ui/format.js";
 import { loaded, staleNotice } from "../ui/parts.js";
@@ -14,6 +15,7 @@ import { ChildList } from "./children.js";
 import { DeleteDialog, DeleteUnreadable } from "./delete.js";
 import { CreateDialog, EditDialog } from "./dialogs.js";
 import { ExportDialog } from "./export.js";
+import { History } from "./history.js";
 import { nameOf, parentPath } from "./paths.js";
 import { isCut } from "./value.js";
 import { ZnodeDetails } from "./znode.js";
@@ -33,6 +35,12 @@ export function Tree({ server, user, query }) {
   const endsHere = znode ? znode.stat.children === 0 : ["NOAUTH", "NONODE"].includes(result.error?.code ?? "");
   const listed =
     endsHere && !query.in && path !== "/" ? { ...query, in: parentPath(path), around: nameOf(path) } : query;
+  const showsHistory = Boolean(query.history);
+  const historyButton = button(
+    { onClick: () => location.assign(link("tree", { ...query, history: showsHistory ? "" : "1" })) },
+    showsHistory ? "Close history" : "History",
+  );
+  const login = useLogin().changes;
   return [
     staleNotice(result),
     div(
@@ -45,9 +53,11 @@ export function Tree({ server, user, query }) {
           h(UnreadableAcl, { key: path, path, done }),
           button({ onClick: () => openDialog((close) => h(DeleteUnreadable, { path, close, done })) }, "Delete"),
         ),
+      hasCode(result.error, "NONODE") && historyButton,
       znode &&
         div(
           "row",
+          historyButton,
           button({ onClick: () => openDialog((close) => h(ExportDialog, { znode, close })) }, "Export"),
           server.write && [
             button(
@@ -77,7 +87,9 @@ export function Tree({ server, user, query }) {
       h(ChildList, { parent: listed.in ?? path, query: listed, changes }),
       div(
         "stack",
-        loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),
+        showsHistory && !hasCode(result.error, "NOAUTH")
+          ? h(History, { key: `${login} ${changes} ${path}`, path })
+          : loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),
       ),
     ),
   ];

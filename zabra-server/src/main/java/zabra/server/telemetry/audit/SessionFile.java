@@ -1,6 +1,8 @@
 package zabra.server.telemetry.audit;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -10,8 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import zabra.peer.port.Clock;
@@ -30,6 +34,7 @@ public final class SessionFile implements AutoCloseable {
     private static final String OLD_NAME = "sessions.old.jsonl";
     private static final long BYTES_MAX = 8 << 20;
     private static final int WAITING_MAX = 1024;
+    private static final int NEWEST_MAX = 4;
 
     private final BlockingQueue<SessionRecord> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
     private final Thread thread =
@@ -94,19 +99,54 @@ public final class SessionFile implements AutoCloseable {
     /** The records in a snapshot directory, by session. */
     public static Map<Long, List<SessionRecord>> read(Path snapshots) throws IOException {
         Map<Long, List<SessionRecord>> records = new HashMap<>();
+        forEach(
+                snapshots,
+                record ->
+                        records.computeIfAbsent(record.session(), _ -> new ArrayList<>())
+                                .add(record));
+        return records;
+    }
+
+    /**
+     * The newest few records of some sessions, for a caller with little memory.
+     *
+     * @param pace runs for each record of the files
+     */
+    public static Map<Long, List<SessionRecord>> readNewest(
+            Path snapshots, Set<Long> sessions, Runnable pace) throws IOException {
+        Map<Long, List<SessionRecord>> records = new HashMap<>();
+        forEach(
+                snapshots,
+                record -> {
+                    pace.run();
+                    if (sessions.contains(record.session())) {
+                        List<SessionRecord> kept =
+                                records.computeIfAbsent(record.session(), _ -> new ArrayList<>());
+                        kept.add(record);
+                        if (kept.size() > NEWEST_MAX) {
+                            kept.removeFirst();
+                        }
+                    }
+                });
+        return records;
+    }
+
+    private static void forEach(Path snapshots, Consumer<SessionRecord> visitor)
+            throws IOException {
         for (String name : List.of(OLD_NAME, NAME)) {
-            try {
-                new String(Files.readAllBytes(snapshots.resolve(name)), StandardCharsets.UTF_8)
-                        .lines()
-                        .flatMap(line -> SessionRecord.parse(line).stream())
-                        .forEach(record ->
-                                records.computeIfAbsent(record.session(), _ -> new ArrayList<>())
-                                        .add(record));
+            // This reader replaces a character that a crash has cut.
+            try (BufferedReader in =
+                    new BufferedReader(
+                            new InputStreamReader(
+                                    Files.newInputStream(snapshots.resolve(name)),
+                                    StandardCharsets.UTF_8))) {
+                for (String line = in.readLine(); line != null; line = in.readLine()) {
+                    SessionRecord.parse(line).ifPresent(visitor);
+                }
             } catch (NoSuchFileException e) {
                 // ZooKeeper writes no such file.
             }
         }
-        return records;
     }
 
     /** Writes the waiting records, unless the disk hangs. */

@@ -1,4 +1,4 @@
-package zabra.tools.recovery;
+package zabra.server.data.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,8 @@
-package zabra.tools.recovery;
+package zabra.server.data.history;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import zabra.tools.data.DataLocation;
 
 /** Builds a command of {@code zabra} that a user can paste into a shell. */
 public final class ShellLine {
@@ -26,12 +25,6 @@ public final class ShellLine {
             words = new ArrayList<>(List.of("zabra"));
         }
         words.add(command);
-    }
-
-    /** The beginning of a restore for these directories. */
-    public static ShellLine restore(DataLocation server) {
-        ShellLine line = new ShellLine("restore").add(server.place());
-        return server.log() == null ? line : line.add("--log", server.log());
     }
 
     public ShellLine add(Object... more) {

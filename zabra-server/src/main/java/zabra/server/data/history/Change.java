@@ -1,18 +1,14 @@
-package zabra.tools.history;
+package zabra.server.data.history;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import zabra.json.JsonObject;
 import zabra.protocol.OpCode;
-import zabra.protocol.Printable;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.server.telemetry.audit.SessionRecord;
-import zabra.tools.files.TxnText;
-import zabra.tools.text.Dates;
 
 /**
  * One effect of a transaction. A multi has several, and so has the end of a session with
@@ -31,10 +27,14 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
         RECONFIG,
         OPEN,
         CLOSE,
-        ERROR
+        ERROR;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    static List<Change> of(LoggedTxn txn) {
+    public static List<Change> of(LoggedTxn txn) {
         List<Change> changes = new ArrayList<>();
         add(txn, txn.txn(), changes);
         return changes;
@@ -72,35 +72,8 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
         }
     }
 
-    /** One line. {@code clients} are the known connections of the session. */
-    public String text(List<SessionRecord> clients) {
-        String detail =
-                switch (part) {
-                    case Txn.WithData t ->
-                            t.data() == null ? " (null)" : " (" + t.data().length() + " bytes)";
-                    case Txn.Delete _ when txn.txn() instanceof Txn.CloseSession ->
-                            " (its session ended)";
-                    case Txn.Delete _,
-                            Txn.SetAcl _,
-                            Txn.Check _,
-                            Txn.CreateSession _,
-                            Txn.CloseSession _,
-                            Txn.Failed _,
-                            Txn.Multi _ ->
-                            "";
-                };
-        return Printable.line(
-                Dates.ISO.text(txn.timeMillis())
-                        + " "
-                        + Zxid.toString(txn.zxid())
-                        + " "
-                        + (kindName() + " " + path).strip()
-                        + detail
-                        + " by "
-                        + who(txn.sessionId(), clients));
-    }
-
-    static String who(long id, List<SessionRecord> clients) {
+    /** Names a session. {@code clients} are its known connections. */
+    public static String who(long id, List<SessionRecord> clients) {
         if (id == 0) {
             return "the server";
         }
@@ -132,19 +105,7 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
     }
 
     /** The first byte of a session id names the server that opened it. */
-    private static long server(long session) {
+    public static long server(long session) {
         return session >>> 56;
-    }
-
-    private String kindName() {
-        return kind.name().toLowerCase(Locale.ROOT);
-    }
-
-    public JsonObject json(List<SessionRecord> clients) {
-        JsonObject json = TxnText.fields(Point.of(txn).json().put("kind", kindName()), part);
-        return json.put("transaction", TxnText.name(txn.txn().op()))
-                .put("session", Zxid.toString(txn.sessionId()))
-                .put("server", server(txn.sessionId()))
-                .put("clients", clients.stream().map(SessionRecord::json).toList());
     }
 }

@@ -1,0 +1,256 @@
+package zabra.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.fixtures.OwnPorts;
+import zabra.json.JsonReader;
+import zabra.server.ZabraServer;
+
+/** The console's history of a znode, and what it hides from whom. */
+@Tag("slow")
+@Timeout(120)
+class ConsoleHistoryTest {
+    private static final String OPEN = "world:anyone:cdrwa";
+    private static final String ANN = InProcessEnsemble.digest("ann");
+    private static final String ONLY_ANN = ANN + ":cdrwa";
+
+    @TempDir Path directory;
+    private ZabraServer server;
+    private ConsoleCaller anybody;
+
+    @BeforeEach
+    void start() throws Exception {
+        server =
+                TestServer.start(
+                        directory.resolve("data"),
+                        "preAllocSize=0",
+                        "snapCount=20",
+                        "admin.enableServer=false",
+                        "console.port=" + OwnPorts.next(),
+                        "load.administrators=" + InProcessEnsemble.digest("ops"),
+                        "DigestAuthenticationProvider.superDigest="
+                                + InProcessEnsemble.digest("root").substring("digest:".length()));
+        anybody = new ConsoleCaller(server.consolePort());
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private ConsoleCaller user(String name) throws IOException {
+        ConsoleCaller page = new ConsoleCaller(server.consolePort());
+        page.logIn("digest", name, "secret");
+        return page;
+    }
+
+    /** Runs a command of the shell as Ann. */
+    private void ann(String... words) {
+        String address = "127.0.0.1:" + server.clientPort();
+        Stream<String> login =
+                Stream.of("shell", "--server", address, "--auth", "digest:ann:secret");
+        assertThat(Run.of(Stream.concat(login, Stream.of(words)).toArray(String[]::new)).code())
+                .isZero();
+    }
+
+    private static Map<?, ?> piece(ConsoleCaller page, String path, Object ticket)
+            throws IOException {
+        String more = ticket == null ? "" : ",'ticket':'" + ticket + "'";
+        String answer = page.call("history", "{'path':'" + path + "'" + more + "}");
+        return (Map<?, ?>) JsonReader.read(answer.replace('\'', '"'));
+    }
+
+    /** All pieces, each change as {@code kind before>after}. */
+    private static List<String> history(ConsoleCaller page, String path) throws IOException {
+        List<String> lines = new ArrayList<>();
+        Object ticket = null;
+        do {
+            Map<?, ?> piece = piece(page, path, ticket);
+            assertThat(piece.get("message")).isNull();
+            for (Object each : (List<?>) piece.get("changes")) {
+                Map<?, ?> change = (Map<?, ?>) each;
+                lines.add(
+                        change.get("kind")
+                                + " "
+                                + data(change.get("before"))
+                                + ">"
+                                + data(change.get("after")));
+            }
+            ticket = piece.get("ticket");
+        } while (ticket != null);
+        return lines;
+    }
+
+    private static String data(Object value) {
+        return value instanceof Map<?, ?> fields && fields.get("data") instanceof String text
+                ? new String(Base64.getDecoder().decode(text), UTF_8)
+                : "";
+    }
+
+    private List<Path> snapshots() throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve("data/version-2"))) {
+            return files.filter(file ->
+                            file.getFileName().toString().matches("snapshot\\.\\p{XDigit}+"))
+                    .toList();
+        }
+    }
+
+    /** Writes until the server has a snapshot that it began after this call. */
+    private void awaitSnapshot() throws IOException {
+        int before = snapshots().size();
+        while (snapshots().size() < before + 2) {
+            ann("create", "-s", "/noise");
+        }
+    }
+
+    @Test
+    void listsEachChangeOnceAcrossSnapshots() throws Exception {
+        ann("create", "/a", "0");
+        IntStream.rangeClosed(1, 30).forEach(count -> ann("set", "/a", "" + count));
+        awaitSnapshot();
+        ann("delete", "/a");
+
+        List<String> expected = new ArrayList<>(List.of("create >0"));
+        IntStream.range(0, 30).forEach(old -> expected.add("set " + old + ">" + (old + 1)));
+        expected.add("delete 30>");
+        assertThat(history(anybody, "/a")).isEqualTo(expected.reversed());
+    }
+
+    @Test
+    void hidesValuesOfAStricterAclThatOnlyASnapshotHas() throws Exception {
+        ann("create", "/a", "secret", ONLY_ANN);
+        awaitSnapshot();
+        ann("set", "/a", "public");
+        awaitSnapshot();
+        ann("setAcl", "/a", OPEN);
+        ann("set", "/a", "new");
+
+        assertThat(history(anybody, "/a")).containsExactly("set public>new", "acl >public");
+        assertThat(history(user("ann"), "/a"))
+                .containsExactly(
+                        "set public>new",
+                        "acl public>public",
+                        "set secret>public",
+                        "create >secret");
+    }
+
+    @Test
+    void aLaterAclAlsoClosesTheOpenPastOfADeletedZnode() throws Exception {
+        ann("create", "/a", "leaked");
+        awaitSnapshot();
+        ann("setAcl", "/a", ONLY_ANN);
+        assertThat(piece(anybody, "/a", null).get("error")).isEqualTo("NOAUTH");
+        awaitSnapshot();
+        ann("delete", "/a");
+
+        assertThat(history(anybody, "/a")).isEmpty();
+        assertThat(history(user("ops"), "/a")).isEmpty();
+        assertThat(history(user("root"), "/a")).hasSize(3);
+
+        ann("create", "/a", "mine");
+        assertThat(history(anybody, "/a")).containsExactly("create >mine");
+    }
+
+    @Test
+    void aTicketHoldsOnlyForItsUserPathAndPosition() throws Exception {
+        ann("create", "/a", "1");
+        awaitSnapshot();
+        ann("set", "/a", "2");
+        ConsoleCaller ann = user("ann");
+        String ticket = (String) piece(ann, "/a", null).get("ticket");
+
+        assertThat(piece(ann, "/a", ticket).get("error")).isNull();
+        assertThat(
+                        List.of(
+                                piece(anybody, "/a", ticket),
+                                piece(ann, "/b", ticket),
+                                piece(ann, "/a", "1" + ticket),
+                                piece(ann, "/a", "9999999999999999999.9999999999.0"),
+                                piece(ann, "/a", "")))
+                .allMatch(answer -> "SEARCH_ENDED".equals(answer.get("error")));
+    }
+
+    @Test
+    void showsClientsOnlyToAdministratorsAndHashesToNobody() throws Exception {
+        ann("create", "/a", "1", ONLY_ANN + ",world:anyone:r");
+        ConsoleCaller ops = user("ops");
+        // The server records its clients in the background.
+        while (!ops.call("history", "{'path':'/a'}").contains("as digest:ann")) {
+            assertThat(Thread.interrupted()).as("timed out").isFalse();
+        }
+        assertThat(anybody.call("history", "{'path':'/a'}"))
+                .contains("'ann:x'")
+                .doesNotContain("session", "127.0.0.1", ANN.substring("digest:ann:".length()));
+        assertThat(ops.call("history", "{'path':'/zookeeper/access'}")).contains("INVALID");
+    }
+
+    @Test
+    void accessRulesHoldAndTheirChangeEndsTheHistory() throws Exception {
+        ann("create", "/app", "old");
+        ann("create", "/closed", "secret");
+        ann("delete", "/closed");
+        String config =
+                Files.writeString(
+                                directory.resolve("zoo.cfg"),
+                                "dataDir=" + directory.resolve("data"))
+                        .toString();
+        Run.of(
+                "access",
+                "apply",
+                Files.writeString(directory.resolve("rules"), "protect /closed").toString(),
+                config);
+        Run.of("access", "confirm", config);
+        ann("set", "/app", "new");
+
+        assertThat(piece(anybody, "/closed", null).get("error")).isEqualTo("NOAUTH");
+        assertThat(history(anybody, "/app")).containsExactly("set old>new");
+        assertThat(history(user("ops"), "/closed"))
+                .containsExactly("delete secret>", "create >secret");
+    }
+
+    @Test
+    void showsTheDifferenceOfLongValuesAndNoUndoForAnEphemeral() throws Exception {
+        String filler = "x".repeat(50_000);
+        ann("create", "/long", filler + "old" + filler);
+        ann("set", "/long", filler + "new" + filler);
+        assertThat(history(anybody, "/long").getFirst())
+                .contains("xoldx", "xnewx")
+                .hasSizeLessThan(9000);
+
+        ann("create", "-e", "/lock");
+        assertThat(anybody.call("history", "{'path':'/lock'}"))
+                .contains("'kind':'delete','ephemeral':true")
+                .doesNotContain("--at");
+    }
+
+    @Test
+    void aDamagedSnapshotProvesNoRight() throws Exception {
+        ann("create", "/a", "1");
+        awaitSnapshot();
+        ann("delete", "/a");
+        for (Path snapshot : snapshots()) {
+            byte[] bytes = Files.readAllBytes(snapshot);
+            bytes[bytes.length - 1] ^= 1;
+            Files.write(snapshot, bytes);
+        }
+        assertThat(anybody.call("history", "{'path':'/a'}"))
+                .contains("INCOMPLETE")
+                .doesNotContain("snapshot.");
+    }
+}

@@ -1,0 +1,176 @@
+package zabra.server.console;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import zabra.peer.access.StoredAccess;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
+import zabra.protocol.Slice;
+import zabra.protocol.txn.Txn;
+import zabra.server.data.history.Change;
+import zabra.server.data.history.KnownValue;
+import zabra.storage.LogCursor;
+import zabra.storage.StoredHistory;
+import zabra.storage.StoredHistory.DataFile;
+import zabra.tree.acl.Acls;
+
+/**
+ * Finds the newest changes of one znode between a snapshot and a later position in the log.
+ *
+ * <p>A user sees a value only if that user could read the znode then, and at all later times at
+ * which it existed. So a history ends at the newest ACL that refuses the user or is unknown. For a
+ * user to whom access rules apply, it also ends at the last change of the rules. One thread, one
+ * use.
+ */
+final class HistoryPiece {
+    static final int ROWS_MAX = 20;
+
+    /** Stands for an unknown ACL. Only those who pass every ACL pass this one. */
+    private static final List<Acl> NOBODY = List.of(new Acl(0, Id.ANYONE));
+
+    /** A point in the log: after this many changes of the znode in the transaction of a zxid. */
+    record Position(long zxid, int changes) {
+        static Position after(long zxid) {
+            return new Position(zxid, Integer.MAX_VALUE);
+        }
+    }
+
+    /** Who asks for the history of which znode. */
+    record Question(String path, List<Id> identities, boolean administrator) {}
+
+    private final StoredHistory files;
+    private final DataFile snapshot;
+    private final Question question;
+    private final Acls acls;
+    private final SearchPace pace;
+    private final KnownValue value = new KnownValue();
+    private final Deque<HistoryRow> rows = new ArrayDeque<>();
+
+    /** Whether the snapshot is read, or the log has made it needless. */
+    private boolean hasStart;
+
+    private boolean ephemeral;
+    private boolean hasOlderRows;
+    private boolean ended;
+
+    HistoryPiece(
+            StoredHistory files, DataFile snapshot, Question question, Acls acls, SearchPace pace) {
+        this.files = files;
+        this.snapshot = snapshot;
+        this.question = question;
+        this.acls = acls;
+        this.pace = pace;
+    }
+
+    /** Returns false if the log ends before the position. The rows then prove no right. */
+    boolean search(Position end) throws IOException {
+        try (LogCursor cursor = files.after(snapshot.zxid())) {
+            while (cursor.next()) {
+                pace.step();
+                if (cursor.zxid() > end.zxid()) {
+                    return true;
+                }
+                boolean last = cursor.zxid() == end.zxid();
+                visit(Change.of(cursor.txn()), last ? end.changes() : Integer.MAX_VALUE);
+                if (last) {
+                    return true;
+                }
+            }
+            cursor.checkEnd();
+            return false;
+        }
+    }
+
+    private void visit(List<Change> changes, int count) throws IOException {
+        int index = 0;
+        for (Change change : changes) {
+            if (change.path().equals(question.path()) && index < count) {
+                add(change, index++);
+            } else if (change.path().equals(StoredAccess.PATH) && !question.administrator()) {
+                hideEarlierChanges();
+            }
+        }
+    }
+
+    private void add(Change change, int index) throws IOException {
+        pace.step();
+        boolean creates = change.kind() == Change.Kind.CREATE;
+        if (creates) {
+            ephemeral = change.part() instanceof Txn.Create create && create.ephemeral();
+        } else if (!hasStart) {
+            readSnapshot();
+        }
+        hasStart = true;
+        Slice oldData = value.data();
+        List<Acl> oldAcl = value.acl();
+        boolean couldRead = creates || mayRead(oldAcl);
+        boolean showsOld = !creates && couldRead && value.knowsData();
+        value.apply(change);
+        boolean mayRead = mayRead(value.acl());
+        if (!couldRead || !mayRead) {
+            hideEarlierChanges();
+        }
+        if (!mayRead) {
+            return;
+        }
+        int offset = showsOld ? HistoryRow.offsetOfDifference(oldData, value.data()) : 0;
+        boolean deletes = change.kind() == Change.Kind.DELETE;
+        keep(
+                new HistoryRow(
+                        change.txn().zxid(),
+                        index,
+                        change.txn().timeMillis(),
+                        change.txn().sessionId(),
+                        change.kind(),
+                        ephemeral,
+                        showsOld ? shown(oldData, offset, oldAcl) : null,
+                        deletes ? null : shown(value.data(), offset, value.acl())));
+    }
+
+    private void readSnapshot() throws IOException {
+        SnapshotZnode.find(files.snapshotDisk(), snapshot, question.path(), pace)
+                .ifPresent(znode -> {
+                    value.complete(znode.data(), znode.acl());
+                    ephemeral = znode.ephemeral();
+                });
+    }
+
+    private HistoryRow.Value shown(@Nullable Slice data, int offset, @Nullable List<Acl> acl) {
+        return HistoryRow.Value.of(data, offset, acl == null ? List.of() : acl, acls);
+    }
+
+    private boolean mayRead(@Nullable List<Acl> acl) {
+        return acls.allows(acl == null ? NOBODY : acl, Acl.READ, question.identities());
+    }
+
+    private void keep(HistoryRow row) {
+        rows.addFirst(row);
+        if (rows.size() > ROWS_MAX) {
+            rows.removeLast();
+            hasOlderRows = true;
+        }
+    }
+
+    private void hideEarlierChanges() {
+        rows.clear();
+        hasOlderRows = false;
+        ended = true;
+    }
+
+    /** The newest first. */
+    List<HistoryRow> rows() {
+        return List.copyOf(rows);
+    }
+
+    /** Where the next older piece ends; empty if the user may see nothing older. */
+    Optional<Position> older() {
+        if (hasOlderRows) {
+            return Optional.of(new Position(rows.getLast().zxid(), rows.getLast().index()));
+        }
+        return ended ? Optional.empty() : Optional.of(Position.after(snapshot.zxid()));
+    }
+}
