@@ -126,9 +126,10 @@ test("shows the history of a deleted znode, and its command brings the value bac
   for (let count = 1; count <= 20; count++) await client.set(path, `<i>value ${count}`);
   await client.delete(path);
   await open("tree");
+  await page.locator("#search").fill(path);
+  await page.keyboard.press("Enter");
+  await see("Not found");
   await click("History");
-  await page.getByRole("textbox", { name: "Path of a znode" }).fill(path);
-  await click("Search");
   await see("Deleted", "History");
   await see("<i>value 20", "History");
   assert.equal(await page.locator(".change").count(), 20);

@@ -3,10 +3,9 @@
 import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { call } from "../api.js";
-import { link } from "../route.js";
 import { dateTime, plural, size, visible, whole } from "../ui/format.js";
 import { badge, card, loading, notice } from "../ui/parts.js";
-import { button, details, div, form, input, p, pre, span, summary } from "../ui/tags.js";
+import { button, details, div, p, pre, span, summary } from "../ui/tags.js";
 import { aclTable } from "./acl.js";
 import { asText, fromBase64, toHex } from "./data.js";
 
@@ -43,39 +42,11 @@ export function History({ path }) {
     [
       last && plural(changes.length, "change"),
       changes.length > 0 && !changes[0].who && "Only administrators see who made them",
+      button({ disabled: busy, onClick: () => search() }, "Search again"),
     ],
-    div(
-      "history",
-      pathForm(path, () => busy || search()),
-      changes.map((change, index) => h(ChangeRow, { change, accident: index === 0 ? last?.undo : undefined })),
-      problem && notice("bad", problem),
-      busy ? loading() : last && ending(last, search),
-    ),
-  );
-}
-
-/**
- * The list has no deleted znode, so the user types its path.
- * @param {string} path @param {() => unknown} again
- */
-function pathForm(path, again) {
-  /** @param {Event & {currentTarget: HTMLFormElement}} event */
-  function onSubmit(event) {
-    event.preventDefault();
-    const typed = String(new FormData(event.currentTarget).get("path"));
-    if (typed === path) again();
-    else location.assign(link("tree", { path: typed, history: "1" }));
-  }
-  return form(
-    { class: "row", onSubmit },
-    input({
-      name: "path",
-      class: "mono",
-      defaultValue: path,
-      required: true,
-      "aria-label": "Path of a znode, also of a deleted one",
-    }),
-    button({}, "Search"),
+    changes.map((change, index) => h(ChangeRow, { change, accident: index === 0 ? last?.undo : undefined })),
+    problem && notice("bad", problem),
+    busy ? loading() : last && ending(last, search),
   );
 }
 
