@@ -23,12 +23,12 @@ public final class Completion {
             #compdef zabra
             local -a found
             found=(${(f)"$(command bash -p -s -- "${(@)words[1,CURRENT-1]}" "$PREFIX" 2>/dev/null <<'BASH'
-            %s
+            BASH_SCRIPT
             # Zsh completes the names of files itself.
             compgen() { [[ $1 == -f ]] || builtin compgen "$@"; }
             COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)) COMP_LINE=$*
             _complete_zabra
-            printf '%%s\\n' "${COMPREPLY[@]}"
+            printf '%s\\n' "${COMPREPLY[@]}"
             BASH
             )"})
             compadd -a found || _files
@@ -41,7 +41,7 @@ public final class Completion {
         Path directory = Files.createDirectories(Path.of(args[0]));
         String bash = bash();
         Files.writeString(directory.resolve("zabra.bash"), bash);
-        Files.writeString(directory.resolve("_zabra"), ZSH.formatted(bash));
+        Files.writeString(directory.resolve("_zabra"), ZSH.replace("BASH_SCRIPT", bash));
     }
 
     private static String bash() {

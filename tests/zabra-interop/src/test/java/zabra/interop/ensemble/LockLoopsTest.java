@@ -138,7 +138,7 @@ final class LockLoopsTest {
     }
 
     private Caller start(String name, String script) throws IOException {
-        InetAddress host = InetAddress.getByName("127.0.0.1");
+        InetAddress host = InetAddress.ofLiteral("127.0.0.1");
         List<Relay> relays = new ArrayList<>();
         List<String> servers = new ArrayList<>();
         for (int target : ensemble.ports()) {
