@@ -1,8 +1,8 @@
 package zabra.json;
 
 import java.io.StringWriter;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
@@ -30,15 +30,21 @@ public enum JsonFormat {
     /** One field on each line, as ZooKeeper's admin server writes it. */
     INDENTED;
 
-    /** Keeps no buffers between calls. Nesting has no limit, because a tree of znodes has none. */
+    /**
+     * Keeps two small buffers between calls. Nesting has no limit, because a tree of znodes has
+     * none.
+     */
     private static final JsonFactory FACTORY =
             JsonFactory.builder()
-                    .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+                    .recyclerPool(JsonRecyclerPools.newBoundedPool(2))
                     .streamWriteConstraints(
                             StreamWriteConstraints.builder()
                                     .maxNestingDepth(Integer.MAX_VALUE)
                                     .build())
                     .build();
+
+    private static final Escapes OWN_ESCAPES = new Escapes(false);
+    private static final Escapes ADMIN_ESCAPES = new Escapes(true);
 
     /**
      * Writes a {@link JsonObject}, map, collection, stream, number, boolean or null. Any other
@@ -47,7 +53,7 @@ public enum JsonFormat {
     public String write(Object value) {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = FACTORY.createGenerator(new Spaces(), text)) {
-            out.setCharacterEscapes(new Escapes());
+            out.setCharacterEscapes(this == INDENTED ? ADMIN_ESCAPES : OWN_ESCAPES);
             write(value, out);
         }
         return text.toString();
@@ -56,6 +62,9 @@ public enum JsonFormat {
     private void write(Object value, JsonGenerator out) {
         switch (value) {
             case null -> out.writeNull();
+            case String text -> out.writeString(text);
+            case Integer number -> out.writeNumber(number.intValue());
+            case Long number -> out.writeNumber(number.longValue());
             case JsonObject object -> write(object.fields, out);
             case Map<?, ?> map -> {
                 out.writeStartObject();
@@ -99,26 +108,40 @@ public enum JsonFormat {
         }
     }
 
-    private final class Escapes extends CharacterEscapes {
+    private static final class Escapes extends CharacterEscapes {
         private static final long serialVersionUID = 1L;
+
+        /** Whether to escape as ZooKeeper's admin server does. */
+        private final boolean admin;
+
+        private final int[] codes = standardAsciiEscapesForJSON();
+        private final SerializedString[] ascii = new SerializedString[codes.length];
+
+        Escapes(boolean admin) {
+            this.admin = admin;
+            for (int c = 0; c < codes.length; c++) {
+                ascii[c] = asHex(c);
+                codes[c] = ascii[c] == null ? codes[c] : ESCAPE_CUSTOM;
+            }
+        }
 
         @Override
         public int[] getEscapeCodesForAscii() {
-            int[] codes = standardAsciiEscapesForJSON();
-            Arrays.setAll(codes, c -> isWrittenAsHex(c) ? ESCAPE_CUSTOM : codes[c]);
             return codes;
         }
 
         @Override
         public SerializedString getEscapeSequence(int c) {
-            String format = JsonFormat.this == INDENTED ? "\\u%04X" : "\\u%04x";
-            return isWrittenAsHex(c) ? new SerializedString(format.formatted(c)) : null;
+            return c < ascii.length ? ascii[c] : asHex(c);
         }
 
-        private boolean isWrittenAsHex(int c) {
-            return JsonFormat.this == INDENTED
-                    ? Printable.isControl(c) && "\n\r\t".indexOf(c) < 0
-                    : c < ' ';
+        /** Null if the character needs no such escape. */
+        private SerializedString asHex(int c) {
+            if (!(admin ? Printable.isControl(c) && "\n\r\t".indexOf(c) < 0 : c < ' ')) {
+                return null;
+            }
+            HexFormat hex = admin ? HexFormat.of().withUpperCase() : HexFormat.of();
+            return new SerializedString("\\u" + hex.toHexDigits((char) c));
         }
     }
 }

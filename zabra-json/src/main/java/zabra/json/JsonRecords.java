@@ -26,11 +26,20 @@ public final class JsonRecords {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface OrNull {}
 
+    /** Keeps the components, because Java copies them and parses their annotations at each call. */
+    private static final ClassValue<List<RecordComponent>> COMPONENTS =
+            new ClassValue<>() {
+                @Override
+                protected List<RecordComponent> computeValue(Class<?> type) {
+                    return List.of(type.getRecordComponents());
+                }
+            };
+
     private JsonRecords() {}
 
     public static JsonObject write(Record record) {
         JsonObject json = new JsonObject();
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
+        for (RecordComponent component : COMPONENTS.get(record.getClass())) {
             Object value;
             try {
                 Method accessor = component.getAccessor();
@@ -71,7 +80,7 @@ public final class JsonRecords {
         Map<?, ?> fields = json instanceof Map<?, ?> map ? map : Map.of();
         List<Class<?>> types = new ArrayList<>();
         List<Object> values = new ArrayList<>();
-        for (RecordComponent component : type.getRecordComponents()) {
+        for (RecordComponent component : COMPONENTS.get(type)) {
             boolean inline = component.isAnnotationPresent(Inline.class);
             Object field = inline ? json : fields.get(component.getName());
             boolean isNull = field == null && component.isAnnotationPresent(OrNull.class);

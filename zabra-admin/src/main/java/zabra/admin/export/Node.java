@@ -116,9 +116,12 @@ public record Node(
      * ACL would lock its user out.
      */
     public boolean hasHiddenAcl() {
-        return acl.stream()
-                .map(Acl::id)
-                .anyMatch(id -> id.scheme().equals("digest") && id.id().endsWith(":x"));
+        for (Acl entry : acl) {
+            if (entry.id().scheme().equals("digest") && entry.id().id().endsWith(":x")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public Node with(@Nullable Slice otherData, List<Acl> otherAcl, int otherSequence) {

@@ -1,8 +1,9 @@
 package zabra.admin.export;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -58,17 +59,21 @@ public final class NodeJson {
 
     /** Empty unless the data is valid UTF-8. */
     public static Optional<String> asText(byte[] data) {
-        try {
-            return Optional.of(
-                    StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)).toString());
-        } catch (CharacterCodingException e) {
-            return Optional.empty();
-        }
+        // This form of decode returns an error. An exception would cost more than the whole znode.
+        CharBuffer text = CharBuffer.allocate(data.length);
+        return StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(ByteBuffer.wrap(data), text, true)
+                        .isError()
+                ? Optional.empty()
+                : Optional.of(text.flip().toString());
     }
 
     /** As {@code scheme:id:cdrwa}. */
     public static void putAcl(JsonObject json, List<Acl> acl) {
-        json.put("acl", acl.stream().map(NodeJson::entry));
+        List<String> entries = new ArrayList<>(acl.size());
+        acl.forEach(each -> entries.add(entry(each)));
+        json.put("acl", entries);
     }
 
     public static String entry(Acl acl) {
@@ -138,11 +143,20 @@ public final class NodeJson {
 
     /** Half a surrogate pair has no bytes in UTF-8, and would become a question mark. */
     private static String text(Map<?, ?> json, String field) {
-        if (json.get(field) instanceof String text
-                && text.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+        if (json.get(field) instanceof String text && !hasHalfPair(text)) {
             return text;
         }
         throw invalid(field, "text in quotes");
+    }
+
+    private static boolean hasHalfPair(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))
+                    && !Character.isSupplementaryCodePoint(text.codePointAt(i++))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public static long number(Map<?, ?> json, String field, long least, long most) {

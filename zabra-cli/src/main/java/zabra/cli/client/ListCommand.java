@@ -42,6 +42,7 @@ public final class ListCommand extends ZnodeCommand {
         if (report.isJson()) {
             report.jsonResult(new JsonObject().put("path", path).put("children", names));
         } else {
+            report.printInBlocks();
             names.forEach(report::say);
         }
     }

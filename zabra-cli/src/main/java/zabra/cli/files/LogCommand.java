@@ -135,6 +135,9 @@ public final class LogCommand extends Subcommand {
 
     private int readFile(Path file, boolean json) throws IOException {
         boolean copies = (chop && zxid != null) || (recover && !dump);
+        if (!copies) {
+            report.printInBlocks();
+        }
         PrintWriter out = copies ? report.text() : report.out();
         try (LogTool log = new LogTool(file, out, field -> TerminalWriter.oneLine(out, field))) {
             if (!json) {

@@ -161,6 +161,9 @@ final class SearchOptions {
                                                     change -> print(change, clients, report)),
                                     report::warn,
                                     report::progress);
+            if (!follow) {
+                report.printInBlocks();
+            }
             boolean whole = search.search();
             if (follow) {
                 report.note("Following the log. Stop with Ctrl-C.");

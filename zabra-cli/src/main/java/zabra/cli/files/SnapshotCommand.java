@@ -91,6 +91,7 @@ public final class SnapshotCommand extends Subcommand {
                         ServerExit.INVALID.number());
             }
         }
+        report.printInBlocks();
         PrintWriter out = report.out();
         SnapshotFile snapshot = new SnapshotFile(InputFile.unpacked(file));
         if (right != null) {

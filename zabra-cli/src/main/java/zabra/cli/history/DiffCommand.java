@@ -73,6 +73,7 @@ public final class DiffCommand extends Subcommand {
             if (before.isEmpty() && after.isEmpty()) {
                 throw new IOException(path + " exists at neither moment");
             }
+            report.printInBlocks();
             AtomicLong count = new AtomicLong();
             Difference.find(
                     before.reporting("Compared", report::progress),

@@ -29,12 +29,26 @@ public final class Report implements AutoCloseable {
 
     private ProgressLine progress;
 
+    /** Null unless the command prints its results in blocks. */
+    private PrintWriter blocks;
+
     public boolean isJson() {
         return json;
     }
 
     public PrintWriter out() {
-        return spec.commandLine().getOut();
+        return blocks == null ? spec.commandLine().getOut() : blocks;
+    }
+
+    /**
+     * Lets the following results reach a pipe or a file in blocks, because a system call costs more
+     * than a line. A note and the end of the command write the rest. A terminal still gets each
+     * line at once.
+     */
+    public void printInBlocks() {
+        if (!(out() instanceof TerminalWriter)) {
+            blocks = new PrintWriter(out(), false);
+        }
     }
 
     public PrintWriter err() {
@@ -78,12 +92,12 @@ public final class Report implements AutoCloseable {
 
     /** Prints a line for people. With {@code --json} it goes to standard error. */
     public void say(String line) {
-        close();
+        clearProgress();
         text().println(line);
     }
 
     public void result(Supplier<JsonObject> object, Supplier<String> text) {
-        close();
+        clearProgress();
         out().println(json ? object.get() : text.get());
     }
 
@@ -128,9 +142,16 @@ public final class Report implements AutoCloseable {
         }
     }
 
-    /** Removes the progress line. */
+    /** Removes the progress line, and writes the results that wait. */
     @Override
     public void close() {
+        clearProgress();
+        if (blocks != null) {
+            blocks.flush();
+        }
+    }
+
+    private void clearProgress() {
         if (progress != null) {
             progress.clear();
             progress = null;

@@ -15,6 +15,7 @@ final class SnapshotText extends EmptyVisitor {
 
     private final PrintWriter out;
     private final boolean data;
+    private final StringBuilder lines = new StringBuilder();
     private final Map<Long, Integer> timeouts = new LinkedHashMap<>();
     private final Map<Long, Integer> ephemerals = new HashMap<>();
 
@@ -39,17 +40,21 @@ final class SnapshotText extends EmptyVisitor {
 
     @Override
     public void znode(ZnodeRecord record) {
-        ephemerals.merge(record.ephemeralOwner, 1, Integer::sum);
-        out.println(record.pathLength == 0 ? "/" : record.path());
-        number("cZxid", record.czxid);
-        time("ctime", record.ctime);
-        number("mZxid", record.mzxid);
-        time("mtime", record.mtime);
-        number("pZxid", record.pzxid);
-        out.println("  cversion = " + record.cversion);
-        out.println("  dataVersion = " + record.version);
-        out.println("  aclVersion = " + record.aversion);
-        number("ephemeralOwner", record.ephemeralOwner);
+        if (record.ephemeralOwner != 0) {
+            ephemerals.merge(record.ephemeralOwner, 1, Integer::sum);
+        }
+        String path = record.pathLength == 0 ? "/" : record.path();
+        lines.setLength(0);
+        lines.append(path);
+        hex("\n  cZxid = ", record.czxid);
+        lines.append("\n  ctime = ").append(Dates.STAT.textOfSecond(record.ctime));
+        hex("\n  mZxid = ", record.mzxid);
+        lines.append("\n  mtime = ").append(Dates.STAT.textOfSecond(record.mtime));
+        hex("\n  pZxid = ", record.pzxid);
+        lines.append("\n  cversion = ").append(record.cversion);
+        lines.append("\n  dataVersion = ").append(record.version);
+        lines.append("\n  aclVersion = ").append(record.aversion);
+        hex("\n  ephemeralOwner = ", record.ephemeralOwner);
         int length = Math.max(0, record.dataLength);
         if (data) {
             byte[] bytes =
@@ -59,22 +64,19 @@ final class SnapshotText extends EmptyVisitor {
                                     record.dataBytes,
                                     record.dataOffset,
                                     record.dataOffset + length);
-            out.println(
-                    "  data = "
-                            + Base64.getEncoder()
-                                    .encodeToString(DumpedData.shown(record.path(), bytes)));
+            lines.append("\n  data = ")
+                    .append(Base64.getEncoder().encodeToString(DumpedData.shown(path, bytes)));
         } else {
-            out.println("  dataLength = " + length);
+            lines.append("\n  dataLength = ").append(length);
         }
-        out.println("----");
+        out.println(lines.append("\n----"));
     }
 
-    private void number(String name, long value) {
-        out.println("  " + name + " = " + "%#016x".formatted(value));
-    }
-
-    private void time(String name, long millis) {
-        out.println("  " + name + " = " + Dates.STAT.text(millis));
+    /** Appends a number as the format {@code %#016x} does, which is much slower. */
+    private void hex(String before, long value) {
+        String digits = Long.toHexString(value);
+        lines.append(before).append("0x").repeat('0', Math.max(0, 14 - digits.length()));
+        lines.append(digits);
     }
 
     void end(long lastZxid) {

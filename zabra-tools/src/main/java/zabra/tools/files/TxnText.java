@@ -17,11 +17,12 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tools.text.Dates;
 
-/** Formats a transaction as ZooKeeper's tool does, or as JSON. */
+/** Formats a transaction as ZooKeeper's tool does, or as JSON. One thread. */
 public final class TxnText {
     private final Dates dates =
             new Dates(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.SHORT, FormatStyle.LONG));
     private final UnaryOperator<String> shown;
+    private final StringBuilder line = new StringBuilder();
 
     /**
      * @param shown is applied to data and ACLs, which may have any characters
@@ -32,14 +33,18 @@ public final class TxnText {
 
     /** One line, unless an ACL or data adds more. */
     String line(LoggedTxn logged) {
-        return "%s session 0x%x cxid 0x%x zxid 0x%x %s %s"
-                .formatted(
-                        dates.text(logged.timeMillis()),
-                        logged.sessionId(),
-                        logged.cxid(),
-                        logged.zxid(),
-                        name(logged.txn().op()),
-                        details(logged.txn()));
+        line.setLength(0);
+        line.append(dates.textOfSecond(logged.timeMillis()))
+                .append(" session 0x")
+                .append(Long.toHexString(logged.sessionId()))
+                .append(" cxid 0x")
+                .append(Integer.toHexString(logged.cxid()))
+                .append(" zxid 0x")
+                .append(Long.toHexString(logged.zxid()))
+                .append(' ')
+                .append(name(logged.txn().op()))
+                .append(' ');
+        return details(logged.txn()).toString();
     }
 
     /** ZooKeeper's name of the operation. */
@@ -63,45 +68,65 @@ public final class TxnText {
         };
     }
 
-    private String details(Txn txn) {
+    /** Appends to the line, and returns the line. */
+    private StringBuilder details(Txn txn) {
         return switch (txn) {
             case Txn.Create t ->
-                    created(t.path(), t.data(), t.acl()) + t.ephemeral() + "," + t.parentCversion();
-            case Txn.CreateContainer t -> created(t.path(), t.data(), t.acl()) + t.parentCversion();
+                    created(t, t.acl())
+                            .append(t.ephemeral())
+                            .append(',')
+                            .append(t.parentCversion());
+            case Txn.CreateContainer t -> created(t, t.acl()).append(t.parentCversion());
             case Txn.CreateTtl t ->
-                    created(t.path(), t.data(), t.acl()) + t.parentCversion() + "," + t.ttlMillis();
-            case Txn.Delete t -> "'" + t.path();
-            case Txn.SetData t -> t.path() + "," + text(t.path(), t.data()) + "," + t.version();
+                    created(t, t.acl())
+                            .append(t.parentCversion())
+                            .append(',')
+                            .append(t.ttlMillis());
+            case Txn.Delete t -> line.append('\'').append(t.path());
+            case Txn.SetData t -> written(t).append(t.version());
             case Txn.SetAcl t ->
-                    "'"
-                            + t.path()
-                            + t.acl().stream()
-                                    .map(acl -> "s{" + entry(acl) + "}")
-                                    .collect(Collectors.joining(",", ",v{", "},"))
-                            + t.version();
-            case Txn.Check t -> t.path() + "," + t.version();
-            case Txn.CreateSession t -> Integer.toString(t.timeoutMillis());
+                    line.append('\'')
+                            .append(t.path())
+                            .append(
+                                    t.acl().stream()
+                                            .map(acl -> "s{" + entry(acl) + "}")
+                                            .collect(Collectors.joining(",", ",v{", "},")))
+                            .append(t.version());
+            case Txn.Check t -> line.append(t.path()).append(',').append(t.version());
+            case Txn.CreateSession t -> line.append(t.timeoutMillis());
             case Txn.CloseSession t ->
                     t.paths() == null
-                            ? ""
-                            : t.paths().stream()
-                                    .map(path -> "'" + path)
-                                    .collect(Collectors.joining(",", "v{", "}"));
-            case Txn.Failed t -> Integer.toString(t.error());
-            case Txn.Multi t ->
-                    t.parts().stream()
-                            .map(part -> name(part.op()) + ":" + details(part))
-                            .collect(Collectors.joining(";"));
+                            ? line
+                            : line.append(
+                                    t.paths().stream()
+                                            .map(path -> "'" + path)
+                                            .collect(Collectors.joining(",", "v{", "}")));
+            case Txn.Failed t -> line.append(t.error());
+            case Txn.Multi t -> parts(t.parts());
         };
     }
 
-    private String created(String path, Slice data, List<Acl> acl) {
-        return path
-                + ","
-                + text(path, data)
-                + acl.stream()
-                        .map(each -> entry(each) + "\n")
-                        .collect(Collectors.joining(", ", ",[", "],"));
+    private StringBuilder parts(List<Txn> parts) {
+        for (int i = 0; i < parts.size(); i++) {
+            line.append(i == 0 ? "" : ";").append(name(parts.get(i).op())).append(':');
+            details(parts.get(i));
+        }
+        return line;
+    }
+
+    private StringBuilder written(Txn.WithData write) {
+        return line.append(write.path())
+                .append(',')
+                .append(text(write.path(), write.data()))
+                .append(',');
+    }
+
+    private StringBuilder created(Txn.WithData create, List<Acl> acl) {
+        written(create).append('[');
+        for (int i = 0; i < acl.size(); i++) {
+            line.append(i == 0 ? "" : ", ").append(entry(acl.get(i))).append('\n');
+        }
+        return line.append("],");
     }
 
     private String entry(Acl acl) {

@@ -18,7 +18,12 @@ public final class Dates {
     /** Since Java 20 it stands before AM and PM. */
     private static final char NARROW_SPACE = '\u202f';
 
+    private record Second(long second, String text) {}
+
     private final DateTimeFormatter format;
+
+    /** Neighbours in a log or a snapshot often have the same second. */
+    private volatile Second last = new Second(Long.MIN_VALUE, "");
 
     public Dates(DateTimeFormatter format) {
         this(format, ZoneId.systemDefault());
@@ -31,5 +36,16 @@ public final class Dates {
     /** With plain spaces, at which scripts split lines. */
     public String text(long millis) {
         return format.format(Instant.ofEpochMilli(millis)).replace(NARROW_SPACE, ' ');
+    }
+
+    /** The text of a time without its milliseconds. It is faster for many similar times. */
+    public String textOfSecond(long millis) {
+        Second known = last;
+        long second = Math.floorDiv(millis, 1000);
+        if (known.second() != second) {
+            known = new Second(second, text(second * 1000));
+            last = known;
+        }
+        return known.text();
     }
 }

@@ -15,4 +15,11 @@ final class DatesTest {
                         .withLocale(Locale.US);
         assertThat(new Dates(american).text(0).split(" ")).hasSize(4).containsAnyOf("AM", "PM");
     }
+
+    @Test
+    void theTextOfASecondDoesNotDependOnTheTimeBefore() {
+        for (long millis : new long[] {0, 999, 1000, 0, -1, -1000, -1001, Long.MAX_VALUE}) {
+            assertThat(Dates.STAT.textOfSecond(millis)).isEqualTo(Dates.STAT.text(millis));
+        }
+    }
 }
