@@ -2,7 +2,7 @@ package zabra.tree;
 
 /** A state that is being loaded takes more memory than it may. */
 public final class TreeTooLargeException extends RuntimeException {
-    TreeTooLargeException(long heapBytesMax) {
+    public TreeTooLargeException(long heapBytesMax) {
         super("the tree takes more than " + heapBytesMax + " bytes");
     }
 }

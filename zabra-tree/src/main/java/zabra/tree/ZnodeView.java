@@ -174,6 +174,11 @@ public final class ZnodeView {
         return znodes.digest(node);
     }
 
+    /** Copies the stat as it is stored. */
+    public void copyStatTo(ZnodeRecord target) {
+        target.setStat(record);
+    }
+
     /** As clients see it. */
     public Stat stat() {
         return Znodes.stat(record, childCount(), options);

@@ -119,7 +119,7 @@ public final class Habits {
                 add(change.path()).deleted(change.path(), txn.timeMillis());
             } else if (change.part() instanceof Txn.Create create && create.ephemeral()) {
                 add(change.path()).ephemeral = true;
-            } else if (change.kind() == Change.Kind.CREATE) {
+            } else if (change.kind() == Change.Kind.CREATE && !shapes.isEmpty()) {
                 Shape shape = shapes.get(shape(change.path()));
                 if (shape != null) {
                     shape.created(change.path());

@@ -143,8 +143,8 @@ final class SortedTreeBuilder implements ReplayTarget<SortedTree> {
     }
 
     @Override
-    public SortedTree tree() {
-        return new SortedTree(updates, List.copyOf(aclKeys.keySet()));
+    public SpilledTree tree() {
+        return new SpilledTree(updates, List.copyOf(aclKeys.keySet()));
     }
 
     @Override

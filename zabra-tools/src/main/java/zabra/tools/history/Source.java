@@ -42,6 +42,7 @@ import zabra.tools.data.RestoreTool;
 import zabra.tools.keys.BackupKeys;
 import zabra.tools.s3.Retries;
 import zabra.tree.DataTree;
+import zabra.tree.TreeTooLargeException;
 
 /**
  * Opens what a user names as the place of a history: a zoo.cfg, a directory, a backup, a snapshot
@@ -62,6 +63,11 @@ public final class Source implements Closeable {
     private Path unpacked;
     private Path directory;
     private String cluster = "";
+
+    /** An undo asks twice for the tree before a mistake. Null if no tree is kept. */
+    private LastTree lastTree;
+
+    private record LastTree(Moment moment, PastTree<SortedTree> past) {}
 
     private interface Opener {
         void open(Source source) throws IOException;
@@ -344,10 +350,27 @@ public final class Source implements Closeable {
         return build(moment, replay, ReplayTarget.InHeap::new);
     }
 
-    /** The same with little heap. The caller closes the tree. */
+    /** The same within a limit of heap. The caller closes the tree. */
     public PastTree<SortedTree> sortedTreeAt(Moment moment, Replay replay, Scratch room)
             throws IOException {
-        return build(moment, replay, () -> new SortedTreeBuilder(room));
+        if (lastTree != null && lastTree.moment().equals(moment)) {
+            return lastTree.past();
+        }
+        lastTree = null;
+        List<String> warnings = new ArrayList<>();
+        Replay noting = new Replay(replay.unverified(), replay.progress(), warnings::add);
+        try {
+            PastTree<SortedTree> past = build(moment, noting, () -> new HeapTree(room.heapBytes()));
+            if (past.verified() && warnings.isEmpty() && moment.kind() == Moment.Kind.BEFORE_ZXID) {
+                lastTree = new LastTree(moment, past);
+            }
+            return past;
+        } catch (TreeTooLargeException e) {
+            warnings.clear();
+            return build(moment, noting, () -> new SortedTreeBuilder(room));
+        } finally {
+            warnings.forEach(replay.warnings());
+        }
     }
 
     /** The time of a transaction; empty if the logs that reach furthest do not have it. */

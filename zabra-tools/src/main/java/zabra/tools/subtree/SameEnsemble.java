@@ -67,6 +67,9 @@ public final class SameEnsemble {
         SortedTree.Cursor znodes = tree.read(Paths.ROOT);
         for (SortedTree.Entry znode = znodes.next(); znode != null; znode = znodes.next()) {
             String path = znode.path();
+            if (path.length() > 1) {
+                znodes.skipDescendants();
+            }
             if (path.length() > 1 && path.lastIndexOf('/') == 0 && !Node.isSystem(path)) {
                 found.put(path, new Birth(znode.stat().czxid, znode.stat().ctime));
             }

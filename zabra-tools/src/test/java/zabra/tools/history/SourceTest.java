@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.admin.export.Node;
+import zabra.admin.export.NodeJson;
 import zabra.tree.DataTree;
 
 final class SourceTest {
@@ -183,6 +185,31 @@ final class SourceTest {
         }
         assertThat(paths).hasSize(11).endsWith("/9", "/a", "/100000001");
         assertThat(warnings).singleElement().asString().contains("removed transaction 0xa");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/8", "/8/absent", "/absent/too", "/zookeeper"})
+    void aTreeInTheHeapReadsLikeOneInAFile(String root) throws IOException {
+        assertThat(read(root, 1L << 30, HeapTree.class))
+                .isNotEmpty()
+                .isEqualTo(read(root, 1, SpilledTree.class));
+    }
+
+    private List<String> read(String root, long heapBytes, Class<?> kind) throws IOException {
+        List<String> znodes = new ArrayList<>();
+        Replay replay = new Replay(false, _ -> {}, _ -> {});
+        try (Source source = Source.open(data.toString(), null, null);
+                SortedTree tree =
+                        source.sortedTreeAt(Moment.END, replay, new Scratch(data, heapBytes))
+                                .tree()) {
+            assertThat(tree).isInstanceOf(kind);
+            SortedTree.Cursor cursor = tree.read(root);
+            for (SortedTree.Entry each = cursor.next(); each != null; each = cursor.next()) {
+                Node node = Node.of(each.path(), each.data(), each.acl(), each.stat());
+                znodes.add(NodeJson.write(node) + " " + each.stat().czxid);
+            }
+        }
+        return znodes;
     }
 
     @Test
