@@ -30,7 +30,7 @@ import zabra.protocol.WatcherEvent;
 
 /**
  * Connects the session machine with watchers, the listener and recipes. It is public only for the
- * recipes and the simulator, and may change in any release.
+ * recipes, the tools and the simulator, and may change in any release.
  *
  * <p>Unless a method says otherwise, only tasks of the driver call it.
  *

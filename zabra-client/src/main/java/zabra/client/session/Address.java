@@ -9,4 +9,18 @@ import java.net.InetSocketAddress;
  * @param socket unresolved until the driver has looked it up
  * @param fallback whether the host also has an address of a preferred IP version
  */
-public record Address(String name, InetSocketAddress socket, boolean fallback) {}
+public record Address(String name, InetSocketAddress socket, boolean fallback) {
+    // The methods that Java makes for a record would add milliseconds to the first connection.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Address that
+                && name.equals(that.name)
+                && socket.equals(that.socket)
+                && fallback == that.fallback;
+    }
+
+    @Override
+    public int hashCode() {
+        return socket.hashCode();
+    }
+}

@@ -2,13 +2,15 @@ package zabra.tools.subtree;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import zabra.admin.export.Node;
 import zabra.client.ClientException;
-import zabra.client.Permissions;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
@@ -16,15 +18,14 @@ import zabra.protocol.Stat;
 import zabra.tools.text.TreeOrder;
 
 /**
- * Reads a subtree of a running ensemble. Each revision is read before its data and ACL. The stream
- * is empty if the root does not exist.
+ * Reads a subtree of a running ensemble. Each revision is read with its ACL, and before its data.
+ * The stream is empty if the root does not exist.
  */
 final class LiveNodes implements Nodes {
     private static final int WINDOW = 1000;
     private static final int WINDOW_BYTES = 4 << 20;
 
-    private record Read(
-            String path, Stat stat, Reply<Znode> znode, Reply<Permissions> permissions) {}
+    private record Read(String path, Stat stat, List<Acl> acl, Reply<Znode> znode) {}
 
     private final ZabraClient client;
     private final TreeWalk walk;
@@ -39,7 +40,7 @@ final class LiveNodes implements Nodes {
         client.sync(root).await();
         this.after = after;
         walk =
-                TreeWalk.of(
+                TreeWalk.withAcls(
                         client,
                         root,
                         path -> !Node.isSystem(path) && (isNew(path) || Paths.isIn(after, path)));
@@ -63,15 +64,14 @@ final class LiveNodes implements Nodes {
             Stat stat = read.stat();
             bytes -= stat.dataLength();
             Znode znode = unlessDeleted(read.znode());
-            Permissions permissions = unlessDeleted(read.permissions());
             if (deleted != null && Paths.isIn(path, deleted)) {
                 continue;
             }
-            if (znode != null && permissions != null) {
+            if (znode != null) {
                 return Node.of(
                         path,
                         znode.data() == null ? null : Slice.of(znode.data()),
-                        permissions.acl(),
+                        read.acl(),
                         stat,
                         znode.stat().ephemeralOwner());
             }
@@ -80,18 +80,23 @@ final class LiveNodes implements Nodes {
     }
 
     private void fill() throws InterruptedException {
-        while (reads.size() < WINDOW && bytes < WINDOW_BYTES) {
+        List<TreeWalk.Found> unread = new ArrayList<>();
+        while (reads.size() + unread.size() < WINDOW && bytes < WINDOW_BYTES) {
             TreeWalk.Found found = walk.next();
             if (found == null) {
-                return;
+                break;
             }
-            String path = found.path();
-            if (isNew(path)) {
-                Stat stat = found.stat().orElseThrow();
-                bytes += stat.dataLength();
-                reads.add(new Read(path, stat, client.get(path), client.getAcl(path)));
+            if (isNew(found.path())) {
+                bytes += found.stat().orElseThrow().dataLength();
+                unread.add(found);
             }
         }
+        reads.addAll(Together.send(client, unread, this::read));
+    }
+
+    private Read read(TreeWalk.Found found) {
+        String path = found.path();
+        return new Read(path, found.stat().orElseThrow(), found.acl(), client.get(path));
     }
 
     /** Returns null if the znode no longer exists. */

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import zabra.admin.export.Node;
@@ -23,6 +26,9 @@ import zabra.protocol.Paths;
 /**
  * Makes steps in an ensemble, many in each multi. A step fails if the version of its znode has
  * changed since it was planned.
+ *
+ * <p>A multi cannot set an ACL. So the ACLs wait until the multi of the same steps has succeeded,
+ * and then leave together. A write that a waiting ACL governs begins the next multi.
  */
 final class StepWriter implements Step.Visitor {
     static final int OPERATIONS_MAX = 1000;
@@ -43,6 +49,10 @@ final class StepWriter implements Step.Visitor {
     private List<Operation> batch = new ArrayList<>();
     private List<Operation> sent = List.of();
     private Reply<?> reply;
+
+    /** The steps that set an ACL after {@link #batch}, by their paths. */
+    private final SequencedMap<String, Step> acls = new LinkedHashMap<>();
+
     private long bytes;
     private long written;
     private LongConsumer made = _ -> {};
@@ -84,13 +94,7 @@ final class StepWriter implements Step.Visitor {
                             new Operation.SetData(
                                     path, wanted.bytes(), step.live().revision().version()));
             case DELETE -> add(0, new Operation.Delete(path, step.live().revision().version()));
-            case SET_ACL, CLOSE_ACL -> {
-                // A multi cannot set an ACL.
-                finish();
-                sent = List.of(new Operation.Check(path, ZabraClient.ANY_VERSION));
-                int aversion = step.live() == null ? 0 : step.live().revision().aversion();
-                reply = client.setAcl(path, wanted.acl(), aversion);
-            }
+            case SET_ACL, CLOSE_ACL -> addAcl(step);
             case RAISE_SEQUENCE -> {
                 // Each create raises the number. No reader sees a child that the same multi
                 // deletes.
@@ -137,10 +141,32 @@ final class StepWriter implements Step.Visitor {
     private void add(long contentBytes, Operation... together)
             throws IOException, InterruptedException {
         long more = contentBytes + together.length * size(together[0].path());
-        if (batch.size() >= OPERATIONS_MAX || bytes + more > BYTES_MAX) {
+        String path = together[0].path();
+        if (isFull(more) || (!acls.isEmpty() && isGoverned(path))) {
             send();
         }
         Collections.addAll(batch, together);
+        bytes += more;
+    }
+
+    private boolean isFull(long moreBytes) {
+        return batch.size() + acls.size() >= OPERATIONS_MAX || bytes + moreBytes > BYTES_MAX;
+    }
+
+    private boolean isGoverned(String path) {
+        return acls.containsKey(path)
+                || (!path.equals(Paths.ROOT) && acls.containsKey(Paths.parent(path)));
+    }
+
+    private void addAcl(Step step) throws IOException, InterruptedException {
+        long more = HeapBytes.ofAcl(step.wanted().acl()) + size(step.path());
+        // An ACL that follows the descendants may lock this user out, so their ACLs must succeed
+        // first.
+        if (isFull(more)
+                || (!acls.isEmpty() && Paths.isIn(acls.lastEntry().getKey(), step.path()))) {
+            send();
+        }
+        acls.put(step.path(), step);
         bytes += more;
     }
 
@@ -150,7 +176,34 @@ final class StepWriter implements Step.Visitor {
             sent = batch;
             reply = client.multi(sent);
             batch = new ArrayList<>();
-            bytes = 0;
+        }
+        bytes = 0;
+        if (!acls.isEmpty()) {
+            await();
+            setAcls();
+        }
+    }
+
+    /** Waits for all replies, so that the count of the writes is right after a failure. */
+    private void setAcls() throws IOException, InterruptedException {
+        Map<String, Reply<?>> replies = new LinkedHashMap<>();
+        acls.forEach((path, step) -> {
+            int aversion = step.live() == null ? 0 : step.live().revision().aversion();
+            replies.put(path, client.setAcl(path, step.wanted().acl(), aversion));
+        });
+        acls.clear();
+        SequencedMap<String, ClientException> failures = new LinkedHashMap<>();
+        for (Map.Entry<String, Reply<?>> each : replies.entrySet()) {
+            try {
+                each.getValue().await();
+            } catch (ClientException e) {
+                failures.put(each.getKey(), e);
+            }
+        }
+        int confirmed = replies.size() - failures.size();
+        count(confirmed, confirmed);
+        if (!failures.isEmpty()) {
+            throw stop(failures.firstEntry().getKey(), failures.firstEntry().getValue());
         }
     }
 
@@ -167,24 +220,31 @@ final class StepWriter implements Step.Visitor {
         try {
             awaitSkipping();
         } catch (ClientException e) {
-            String path = sent.get(e instanceof MultiException multi ? multi.index() : 0).path();
-            throw new IOException(
-                    "stopped at "
-                            + path
-                            + " after "
-                            + (e.isUncertain() ? "at least " : "")
-                            + written
-                            + " writes: "
-                            + reason(e)
-                            + (isLasting(e.code())
-                                    ? ". Another run stops there, too, until that is changed"
-                                    : ". Run the command again to continue"),
-                    e);
+            throw stop(sent.get(e instanceof MultiException multi ? multi.index() : 0).path(), e);
         }
         reply = null;
-        written += sent.size();
-        made.accept(sent.stream().filter(each -> !raisesSequence(each.path())).count());
+        count(sent.size(), sent.stream().filter(each -> !raisesSequence(each.path())).count());
+    }
+
+    private void count(long writes, long changes) {
+        written += writes;
+        made.accept(changes);
         progress.accept("Made " + written + " writes");
+    }
+
+    private IOException stop(String path, ClientException e) {
+        return new IOException(
+                "stopped at "
+                        + path
+                        + " after "
+                        + (e.isUncertain() ? "at least " : "")
+                        + written
+                        + " writes: "
+                        + reason(e)
+                        + (isLasting(e.code())
+                                ? ". Another run stops there, too, until that is changed"
+                                : ". Run the command again to continue"),
+                e);
     }
 
     private void awaitSkipping() throws InterruptedException {

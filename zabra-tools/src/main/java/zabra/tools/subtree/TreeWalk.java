@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import zabra.client.Children;
 import zabra.client.ClientException;
+import zabra.client.Permissions;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Stat;
@@ -28,10 +31,16 @@ public final class TreeWalk {
      * @param depth 0 for the root of the walk
      * @param last whether it is the last of its siblings
      * @param stat empty if the client may not read it
+     * @param acl empty unless the walk reads the ACLs. It is not older than the stat
      * @param children their sorted names; none at the deepest level of the walk
      */
     public record Found(
-            String path, int depth, boolean last, Optional<Stat> stat, List<String> children) {}
+            String path,
+            int depth,
+            boolean last,
+            Optional<Stat> stat,
+            List<Acl> acl,
+            List<String> children) {}
 
     /** One round asks for no more lists when it knows that they have this many names. */
     private static final int NAMES_MAX = 20_000;
@@ -39,6 +48,8 @@ public final class TreeWalk {
     private enum Mode {
         /** Reads each stat first, and lists only the znodes that have children. */
         STATS_FIRST(1000),
+        /** The same, with the request that also gives the ACL. */
+        ACLS_FIRST(1000),
         /** Lists each znode, because older ZooKeepers check an ACL only then. */
         LISTS(200),
         /** The same, and continues after a znode that the client may not read. */
@@ -50,17 +61,21 @@ public final class TreeWalk {
         Mode(int window) {
             this.window = window;
         }
+
+        boolean listsFirst() {
+            return this == LISTS || this == LISTS_WHAT_IT_MAY;
+        }
     }
 
     private sealed interface Item {}
 
     private record Unread(String path, int depth, boolean last) implements Item {
-        Found found(Optional<Stat> stat, List<String> children) {
-            return new Found(path, depth, last, stat, children);
+        Found found(Optional<Stat> stat, List<Acl> acl, List<String> children) {
+            return new Found(path, depth, last, stat, acl, children);
         }
     }
 
-    private record Unlisted(Unread znode, int children) implements Item {}
+    private record Unlisted(Unread znode, Permissions first) implements Item {}
 
     private record Siblings(Found parent, Iterator<String> names) implements Item {}
 
@@ -96,6 +111,11 @@ public final class TreeWalk {
      */
     static TreeWalk of(ZabraClient client, String root, Predicate<String> enters) {
         return new TreeWalk(client, root, Mode.STATS_FIRST, Integer.MAX_VALUE, enters);
+    }
+
+    /** The same, and each znode also has its ACL. */
+    static TreeWalk withAcls(ZabraClient client, String root, Predicate<String> enters) {
+        return new TreeWalk(client, root, Mode.ACLS_FIRST, Integer.MAX_VALUE, enters);
     }
 
     /**
@@ -156,25 +176,25 @@ public final class TreeWalk {
 
     /** Sends one round of requests for the first items, and replaces these by the answers. */
     private void advance() throws InterruptedException {
-        List<Answer> answers = new ArrayList<>();
+        List<Supplier<Answer>> requests = new ArrayList<>();
         long names = 0;
-        while (answers.size() < mode.window && names < NAMES_MAX && !frontier.isEmpty()) {
+        while (requests.size() < mode.window && names < NAMES_MAX && !frontier.isEmpty()) {
             Item item = frontier.pop();
             switch (item) {
                 case Siblings siblings -> takeOne(siblings);
                 case Unread znode ->
-                        answers.add(
-                                mode == Mode.STATS_FIRST || znode.depth() == depthMax
-                                        ? readStat(znode)
-                                        : readChildren(znode));
-                case Unlisted(Unread znode, int children) -> {
-                    names += children;
-                    answers.add(readChildren(znode));
+                        requests.add(() ->
+                                mode.listsFirst() && znode.depth() < depthMax
+                                        ? readChildren(znode, null)
+                                        : readStat(znode));
+                case Unlisted(Unread znode, Permissions first) -> {
+                    names += first.stat().numChildren();
+                    requests.add(() -> readChildren(znode, first));
                 }
-                case Ready _, Failed _ -> answers.add(() -> List.of(item));
+                case Ready _, Failed _ -> requests.add(() -> () -> List.of(item));
             }
         }
-        for (Answer answer : answers.reversed()) {
+        for (Answer answer : Together.send(client, requests, Supplier::get).reversed()) {
             answer.await().reversed().forEach(frontier::push);
         }
     }
@@ -191,30 +211,41 @@ public final class TreeWalk {
     }
 
     private Answer readStat(Unread znode) {
+        if (mode == Mode.ACLS_FIRST) {
+            Reply<Permissions> reply = client.getAcl(znode.path());
+            return catching(znode, () -> afterStat(znode, reply.await()));
+        }
         Reply<Optional<Stat>> reply = client.exists(znode.path());
         return catching(
                 znode,
-                () -> {
-                    Optional<Stat> stat = reply.await();
-                    if (stat.isEmpty()) {
-                        return List.of();
-                    }
-                    int children = stat.get().numChildren();
-                    return List.of(
-                            children == 0 || znode.depth() == depthMax
-                                    ? new Ready(znode.found(stat, List.of()))
-                                    : new Unlisted(znode, children));
-                });
+                () ->
+                        reply.await()
+                                .map(stat -> afterStat(znode, new Permissions(List.of(), stat)))
+                                .orElse(List.of()));
     }
 
-    private Answer readChildren(Unread znode) {
+    private List<Item> afterStat(Unread znode, Permissions first) {
+        return List.of(
+                first.stat().numChildren() == 0 || znode.depth() == depthMax
+                        ? new Ready(znode.found(Optional.of(first.stat()), first.acl(), List.of()))
+                        : new Unlisted(znode, first));
+    }
+
+    /**
+     * @param first null unless the stat has been read. An ACL keeps its own stat, so that a later
+     *     look notices a change of that ACL
+     */
+    private Answer readChildren(Unread znode, Permissions first) {
         Reply<Children> reply = client.children(znode.path());
         return catching(
                 znode,
                 () -> {
                     Children children = LongChildList.await(client, znode.path(), reply);
                     List<String> names = children.names().stream().sorted().toList();
-                    Found found = znode.found(Optional.of(children.stat()), names);
+                    Found found =
+                            mode == Mode.ACLS_FIRST
+                                    ? znode.found(Optional.of(first.stat()), first.acl(), names)
+                                    : znode.found(Optional.of(children.stat()), List.of(), names);
                     return List.of(new Ready(found), new Siblings(found, names.iterator()));
                 });
     }
@@ -226,11 +257,11 @@ public final class TreeWalk {
                 return answer.await();
             } catch (ClientException e) {
                 boolean isRoot = znode.depth() == 0;
-                if (e.code() == ErrorCode.NONODE && (!isRoot || mode == Mode.STATS_FIRST)) {
+                if (e.code() == ErrorCode.NONODE && (!isRoot || !mode.listsFirst())) {
                     return List.of();
                 }
                 if (e.code() == ErrorCode.NOAUTH && !isRoot && mode == Mode.LISTS_WHAT_IT_MAY) {
-                    return List.of(new Ready(znode.found(Optional.empty(), List.of())));
+                    return List.of(new Ready(znode.found(Optional.empty(), List.of(), List.of())));
                 }
                 return List.of(new Failed(e));
             }

@@ -12,6 +12,7 @@ import zabra.client.ClientException;
 import zabra.client.CreateMode;
 import zabra.client.MultiException;
 import zabra.client.Operation;
+import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
@@ -39,11 +40,16 @@ final class Trial implements Step.Visitor {
     /** A znode that the plan creates. {@code create} is null if the plan only changes the ACL. */
     private record Ancestor(String path, Write create) {}
 
+    private record AclTrial(String path, List<Acl> acl, Reply<?> reply) {}
+
     private final ZabraClient client;
     private final Step.Visitor plan;
     private final Deque<Ancestor> ancestors = new ArrayDeque<>();
     private final List<Write> batch = new ArrayList<>();
     private long bytes;
+
+    /** A multi cannot set an ACL, so these requests are in flight by themselves. */
+    private final List<AclTrial> acls = new ArrayList<>();
 
     /**
      * Whether the plan deletes or replaces data. The trial cannot count the room that this frees.
@@ -84,6 +90,7 @@ final class Trial implements Step.Visitor {
 
     /** Returns if the server would take all steps. */
     void finish() throws IOException, InterruptedException {
+        awaitAcls();
         send();
         // The first loss of the connection may have another cause.
         if (largest != null && !takesSize(largest) && !takesSize(largest)) {
@@ -117,14 +124,29 @@ final class Trial implements Step.Visitor {
         if (step.live() == null) {
             return;
         }
-        try {
-            client.setAcl(step.path(), step.wanted().acl(), WRONG_VERSION).await();
-        } catch (ClientException e) {
-            if (!StepWriter.isConflict(e.code())) {
-                throw refusal(step.path(), step.wanted().acl(), e);
+        if (acls.size() == StepWriter.OPERATIONS_MAX) {
+            awaitAcls();
+        }
+        Node wanted = step.wanted();
+        acls.add(
+                new AclTrial(
+                        step.path(),
+                        wanted.acl(),
+                        client.setAcl(step.path(), wanted.acl(), WRONG_VERSION)));
+        ancestors.addLast(new Ancestor(step.path(), null));
+    }
+
+    private void awaitAcls() throws IOException, InterruptedException {
+        for (AclTrial each : acls) {
+            try {
+                each.reply().await();
+            } catch (ClientException e) {
+                if (!StepWriter.isConflict(e.code())) {
+                    throw refusal(each.path(), each.acl(), e);
+                }
             }
         }
-        ancestors.addLast(new Ancestor(step.path(), null));
+        acls.clear();
     }
 
     /** Leaves out large data, because the other operations could make its request too long. */
