@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -21,10 +22,13 @@ import zabra.protocol.JuteWriter;
 
 /**
  * A client connection in memory. The peer serves it on a lane, by the same rules as a socket. It
- * carries one request at a time, and no watches. One caller at a time.
+ * carries no watches. One caller at a time.
  */
 public final class LocalConnection implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 10;
+
+    /** The memory budget does not count the replies that wait for the caller. */
+    private static final long BATCH_BYTES_MAX = 8 << 20;
 
     /**
      * The client for whom a connection acts.
@@ -74,11 +78,30 @@ public final class LocalConnection implements AutoCloseable {
      *     is then closed
      */
     public JuteReader exchange(Consumer<JuteWriter> request) throws IOException {
+        return exchange(List.of(request)).getFirst();
+    }
+
+    /**
+     * The same for several frames at once, which costs much less for each. The connection also ends
+     * if their replies exceed 8 MiB.
+     */
+    public List<JuteReader> exchange(List<Consumer<JuteWriter>> requests) throws IOException {
         JuteWriter out = new JuteWriter();
-        int frame = out.beginFrame();
-        request.accept(out);
-        out.endFrame(frame);
-        onLane(() -> pipe.receive(ByteBuffer.wrap(out.array(), 0, out.position())));
+        for (Consumer<JuteWriter> request : requests) {
+            int frame = out.beginFrame();
+            request.accept(out);
+            out.endFrame(frame);
+        }
+        long replyBytesMax = requests.size() == 1 ? Long.MAX_VALUE : BATCH_BYTES_MAX;
+        onLane(() -> pipe.receive(ByteBuffer.wrap(out.array(), 0, out.position()), replyBytesMax));
+        List<JuteReader> answers = new ArrayList<>();
+        while (answers.size() < requests.size()) {
+            answers.add(nextReply());
+        }
+        return answers;
+    }
+
+    private JuteReader nextReply() throws IOException {
         try {
             Optional<JuteReader> reply =
                     replies.poll(closed ? 0 : TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -122,6 +145,7 @@ public final class LocalConnection implements AutoCloseable {
         private SaslExchange sasl;
         private ByteBuffer input = ByteBuffer.allocate(0);
         private final ByteBuf output = Unpooled.buffer(0);
+        private long replyBytesLeft = Long.MAX_VALUE;
         private boolean reading = true;
         private boolean ended;
 
@@ -133,8 +157,9 @@ public final class LocalConnection implements AutoCloseable {
             }
         }
 
-        void receive(ByteBuffer frame) {
-            input = frame;
+        void receive(ByteBuffer frames, long replyBytesMax) {
+            input = frames;
+            replyBytesLeft = replyBytesMax;
             read();
         }
 
@@ -156,7 +181,10 @@ public final class LocalConnection implements AutoCloseable {
 
         @Override
         public void send(byte[] bytes, int offset, int length) {
-            if (!ended) {
+            replyBytesLeft -= length;
+            if (replyBytesLeft < 0) {
+                abort();
+            } else if (!ended) {
                 output.writeBytes(bytes, offset, length);
             }
         }

@@ -80,7 +80,8 @@ final class ExportApi {
         if (transfers.size() >= EXPORTS_MAX) {
             throw ApiException.busy();
         }
-        Transfer transfer = new Transfer(user, new SubtreeExport(user, browser, path, servers));
+        Transfer transfer =
+                new Transfer(user, new SubtreeExport(user, browser, clock, path, servers));
         transfers.add(transfer);
         return transfer;
     }

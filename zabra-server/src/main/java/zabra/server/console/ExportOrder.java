@@ -3,6 +3,7 @@ package zabra.server.console;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import zabra.admin.export.Node;
@@ -17,11 +18,20 @@ import zabra.tree.ZnodeView;
 final class ExportOrder {
     private static final int WAITING_BYTES_MAX = 4 << 20;
 
-    private final Deque<String> waiting = new ArrayDeque<>();
+    /**
+     * A znode to read.
+     *
+     * @param listed false if its children are unknown, because it was gone or protected
+     */
+    record Next(String path, boolean listed) {}
+
+    private record Waiting(String path, boolean hasChildren) {}
+
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long bytes;
 
     ExportOrder(String root) {
-        waiting.add(root);
+        waiting.add(new Waiting(root, true));
         bytes = HeapBytes.of(root);
     }
 
@@ -29,16 +39,23 @@ final class ExportOrder {
         return !waiting.isEmpty();
     }
 
-    String next() {
-        bytes -= HeapBytes.of(waiting.getFirst());
-        return waiting.removeFirst();
+    /** The path that {@link #next} will give. */
+    String peek() {
+        return waiting.getFirst().path();
     }
 
-    /** Lets the children of a znode come next. Returns false if it could not list all of them. */
-    boolean descend(String parent, ChildSource source) throws ApiException {
-        List<String> children = new ArrayList<>();
+    /** Takes a znode, and lets its children come next. */
+    Next next(ChildSource source) throws ApiException {
+        Waiting znode = waiting.removeFirst();
+        bytes -= HeapBytes.of(znode.path());
+        return new Next(znode.path(), !znode.hasChildren() || descend(znode.path(), source));
+    }
+
+    /** Returns false if it could not list all children. */
+    private boolean descend(String parent, ChildSource source) throws ApiException {
+        List<Waiting> children = new ArrayList<>();
         ZnodeView.ChildVisitor collect =
-                (utf8, from, to, _) -> {
+                (utf8, from, to, hasChildren) -> {
                     if (isFull()) {
                         return;
                     }
@@ -47,7 +64,7 @@ final class ExportOrder {
                                     parent,
                                     new String(utf8, from, to - from, StandardCharsets.UTF_8));
                     if (!Node.isSystem(path)) {
-                        children.add(path);
+                        children.add(new Waiting(path, hasChildren));
                         bytes += HeapBytes.of(path);
                     }
                 };
@@ -56,7 +73,7 @@ final class ExportOrder {
             throw ApiException.invalid(
                     "It has too many children for the console. Use zabra export.");
         }
-        children.sort(null);
+        children.sort(Comparator.comparing(Waiting::path));
         children.reversed().forEach(waiting::addFirst);
         return listed;
     }

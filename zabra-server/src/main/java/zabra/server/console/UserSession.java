@@ -1,6 +1,7 @@
 package zabra.server.console;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -92,8 +93,24 @@ final class UserSession {
         return identities;
     }
 
+    /** The answer of the server to one request. */
+    record Reply(ErrorCode error, JuteReader record) {
+        /** Returns the record, or throws the error. */
+        JuteReader require() throws ApiException {
+            if (error != ErrorCode.OK) {
+                throw ApiException.of(error);
+            }
+            return record;
+        }
+    }
+
     /** Sends a request, and returns the record of its reply. It never sends a request twice. */
     JuteReader request(OpCode op, Consumer<JuteWriter> record) throws ApiException {
+        return requestAll(op, List.of(record)).getFirst().require();
+    }
+
+    /** Sends several requests at once. It fails only if the session does. */
+    List<Reply> requestAll(OpCode op, List<Consumer<JuteWriter>> records) throws ApiException {
         lock.lock();
         try {
             if (!status.isServing()) {
@@ -105,7 +122,7 @@ final class UserSession {
             if (connection == null || !connection.isOpen()) {
                 connect();
             }
-            return send(op, record);
+            return sendAll(op, records);
         } catch (IOException e) {
             connection.close();
             throw ApiException.of(ErrorCode.CONNECTIONLOSS);
@@ -172,18 +189,19 @@ final class UserSession {
 
     private JuteReader send(OpCode op, Consumer<JuteWriter> record)
             throws IOException, ApiException {
-        RequestHeader header = new RequestHeader(++xid, op.code());
-        sentMillis = clock.monotonicMillis();
-        JuteReader reply =
-                connection.exchange(out -> {
-                    header.write(out);
-                    record.accept(out);
-                });
-        ErrorCode error = ErrorCode.of(ReplyHeader.read(reply).error());
-        if (error != ErrorCode.OK) {
-            throw ApiException.of(error);
+        return sendAll(op, List.of(record)).getFirst().require();
+    }
+
+    private List<Reply> sendAll(OpCode op, List<Consumer<JuteWriter>> records) throws IOException {
+        List<Consumer<JuteWriter>> frames = new ArrayList<>();
+        for (Consumer<JuteWriter> record : records) {
+            Consumer<JuteWriter> header = new RequestHeader(++xid, op.code())::write;
+            frames.add(header.andThen(record));
         }
-        return reply;
+        sentMillis = clock.monotonicMillis();
+        return connection.exchange(frames).stream()
+                .map(reply -> new Reply(ErrorCode.of(ReplyHeader.read(reply).error()), reply))
+                .toList();
     }
 
     /** Closes the session if half of its timeout has passed without a request. */

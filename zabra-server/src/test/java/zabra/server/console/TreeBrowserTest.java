@@ -92,7 +92,7 @@ class TreeBrowserTest {
     void anExportRefusesMoreChildrenThanItCanRemember() {
         fill(100, "x".repeat(50_000));
         ExportOrder order = new ExportOrder("/p");
-        assertThatThrownBy(() -> order.descend(order.next(), browser.childrenFor(List.of())))
+        assertThatThrownBy(() -> order.next(browser.childrenFor(List.of())))
                 .hasMessageContaining("too many children");
     }
 
