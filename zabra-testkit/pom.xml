@@ -103,6 +103,8 @@
                 <configuration>
                     <classesDirectory>${project.build.directory}/bundle</classesDirectory>
                     <archive>
+                        <!-- The kit copies the server's jars at each start, and they are compressed already. -->
+                        <recompressAddedZips>false</recompressAddedZips>
                         <manifestEntries>
                             <Automatic-Module-Name>zabra.testkit</Automatic-Module-Name>
                         </manifestEntries>

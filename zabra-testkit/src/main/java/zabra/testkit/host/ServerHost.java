@@ -14,6 +14,7 @@ import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
+import zabra.server.serving.ensemble.FailoverWarmUp;
 
 /**
  * Executes commands of the form {@code VERB CONFIG-FILE}. They are text, so that they can cross
@@ -26,6 +27,10 @@ public final class ServerHost implements UnaryOperator<String> {
     private record Running(ZabraServer server, PausableClock clock) {}
 
     private final Map<String, Running> servers = new ConcurrentHashMap<>();
+
+    public ServerHost() {
+        FailoverWarmUp.skip();
+    }
 
     @Override
     public String apply(String command) {

@@ -10,13 +10,18 @@ import zabra.server.run.Loggers;
  * Runs one failover in memory, in the background, so that the JVM has loaded that code before a
  * real election. If it fails, the first election is only slower.
  */
-final class FailoverWarmUp {
+public final class FailoverWarmUp {
     private static final Logger LOG = Loggers.of(FailoverWarmUp.class);
 
     /** Once in a process is enough, however many servers it has. */
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
     private FailoverWarmUp() {}
+
+    /** Leaves the warm-up out in this process. Most tests have no failover, and end soon. */
+    public static void skip() {
+        BEGUN.set(true);
+    }
 
     /** Starts the warm-up at the first call. Any thread. */
     static void begin() {
