@@ -88,7 +88,7 @@ trim_flags() {
     [[ $OSTYPE != linux-gnu* ]] || chosen '-XX:TrimNativeHeapInterval=*' || flags+=(-XX:TrimNativeHeapInterval=15000)
 }
 
-# command_flags COMMAND: the heap, the collector and the compilers.
+# command_flags COMMAND ARGUMENT...: the heap, the collector and the compilers.
 command_flags() {
     case $1 in
         # A check gets the flags of the server, because it reads the whole state, and some flags fail only together.
@@ -121,7 +121,8 @@ command_flags() {
     esac
     case $1 in
         # These run long enough for the full compiler. A check has the compilers of a server, because the JVM judges its flags together.
-        server | check | bench | simulate | backup | restore | verify | export | import) ;;
+        server | check | bench | simulate | backup | verify) ;;
+        restore) [[ " $* " != *" --plan "* ]] || flags+=(-XX:TieredStopAtLevel=1) ;;
         # Somebody looks at large znodes, or does not.
         shell)
             flags+=(-XX:TieredStopAtLevel=1)
@@ -132,6 +133,8 @@ command_flags() {
         # They are done before the full compiler would have been of use.
         *) flags+=(-XX:TieredStopAtLevel=1) ;;
     esac
+    # A command runs most of its code only a few hundred times, and to compile that code costs more than it saves.
+    [[ ${flags[*]} != *TieredStopAtLevel* ]] || flags+=(-XX:CompileThresholdScaling=10)
 }
 
 # full_heap_flags COMMAND ARGUMENT...: a command is killed when its heap is full, so the JVM must print the advice.
@@ -179,7 +182,7 @@ own_flags() {
         more+=("-Djava.library.path=$natives")
         flags+=("-Dorg.xerial.snappy.lib.path=$home/native")
     fi
-    command_flags "$1"
+    command_flags "$@"
     # A server's standard output is its log.
     [[ $1 == server && -z $checking ]] || output_flags
     # Not for dev: its servers get its flags.

@@ -58,6 +58,17 @@ sort_jars() {
     done
 }
 
+# as_trained FILE: adds the class path, and the modules with which bin/zabra has trained the caches.
+as_trained() {
+    # An AOT cache needs the order of its training, which bin/zabra has sorted. The wildcard finds jars that users add.
+    {
+        find "$others/app/lib" "$app/app/lib" -maxdepth 1 -name '*.jar' -printf '/app/lib/%f\n' | sort
+        echo '/app/lib/*'
+    } | paste -sd: >>"$1"
+    # Only the runtime of the drop-in image has these modules.
+    [[ -z $drop_in ]] || sed -i '1i --add-modules=java.instrument,jdk.management.agent' "$1"
+}
+
 # java_arguments FILE: how the server is started. The reasons of the flags that are not said here are in bin/launcher.
 java_arguments() {
     cat >"$1" <<'ARGS'
@@ -81,13 +92,7 @@ java_arguments() {
 -XX:+VerifySharedSpaces
 -cp
 ARGS
-    # The AOT cache needs the order of its training, which bin/zabra has sorted. The wildcard finds jars that users add.
-    {
-        find "$others/app/lib" "$app/app/lib" -maxdepth 1 -name '*.jar' -printf '/app/lib/%f\n' | sort
-        echo '/app/lib/*'
-    } | paste -sd: >>"$1"
-    # Only the runtime of the drop-in image has these modules, and bin/zabra has trained the cache with them.
-    [[ -z $drop_in ]] || sed -i '1i --add-modules=java.instrument,jdk.management.agent' "$1"
+    as_trained "$1"
     # G1 in small containers, too, as in bin/zabra; but a collector that is named behind this file wins, where
     # two names would end the JVM. From JDK 27 on G1 is the choice of every JVM, and the flag has no effect.
     [ "$major" -ge 27 ] || sed -i '1i -XX:+AlwaysActAsServerClassMachine' "$1"
@@ -97,18 +102,21 @@ ARGS
 command_arguments() {
     cat >"$1" <<'ARGS'
 -Xmx64m
--Xshare:off
+-XX:SharedArchiveFile=/app/commands.aot
+-Dzabra.aot.commands=/app/commands.aot
+-XX:+VerifySharedSpaces
 -XX:+UseSerialGC
 -XX:TieredStopAtLevel=1
+-XX:CompileThresholdScaling=10
 -XX:-UsePerfData
 -Djava.library.path=/app/native
 -Dorg.xerial.snappy.lib.path=/app/native
 --enable-native-access=ALL-UNNAMED
 --sun-misc-unsafe-memory-access=allow
 -cp
-/app/lib/*
-zabra.cli.Main
 ARGS
+    as_trained "$1"
+    echo zabra.cli.Main >>"$1"
 }
 
 # aot_layer DIRECTORY: trains the image's own runtime and jars, and puts the caches into the directory.
@@ -127,9 +135,12 @@ aot_layer() {
         env -i PATH="$PATH" TMPDIR="$work" ZABRA_JAVA_HOME="$java/jre" ZK_SERVER_HEAP=512 SERVER_JVMFLAGS="$flag" "$home/bin/zabra" aot >"$work/aot.log" 2>&1 ||
             die "the training for the AOT cache failed:" "$(tail -5 "$work/aot.log")" "--no-aot builds an image without it."
     done
-    name=$(basename "$home"/lib/zabra-*.aot .aot)
+    name=$(basename "$home"/lib/zabra-*[0-9].aot .aot)
+    # Only bin/zabra chooses the larger cache for commands, and the lean image has no shell.
+    [[ -n $drop_in ]] || rm "$home/lib/${name}_commands.aot"
     mv "$home/lib/$name"* "$1/app/lib/"
     ln -s "lib/$name.aot" "$1/app/zabra.aot"
+    ln -s "lib/${name}_znodes.aot" "$1/app/commands.aot"
     [[ -z $drop_in ]] || ln -s "lib/$name.jsa" "$1/app/zabra.jsa"
     # The class archive for ZGC also fits a heap of more than 32 GB.
     ln -s "${name}_-UseCompressedOops.jsa" "$1/app/lib/${name}_-UseCompressedOops.aot"

@@ -25,11 +25,13 @@ public final class Main {
      */
     public static void main(String[] args) {
         // This must come first, because any earlier class may come from a stale cache.
-        if (args.length > 0
-                && List.of("server", "dev").contains(args[0])
-                && StaleCache.ranWithout(Main.class, args)) {
-            return;
+        if (!StaleCache.ranWithout(Main.class, args)) {
+            System.exit(run(args));
         }
+    }
+
+    /** Runs a command with the standard streams of this process, and returns its exit code. */
+    public static int run(String... args) {
         // Some languages have other digits, and programs read the numbers that Zabra formats.
         // The language stays, because zabra log prints its dates as ZooKeeper's tool does.
         Locale.setDefault(
@@ -46,15 +48,14 @@ public final class Main {
                 new PrintWriter(new BufferedWriter(encoding.writer(bytes, warning)), true);
         int code = execute(out, err, TerminalWriter.isTerminal(1), args);
         out.flush();
-        System.exit(code == ExitCode.OK && bytes.isLost() ? ExitCode.FAILED : code);
+        return code == ExitCode.OK && bytes.isLost() ? ExitCode.FAILED : code;
     }
 
     /**
      * Does what a command line asks for.
      *
      * <p>{@code server zoo.cfg}, the start that is done again and again and that clients wait for,
-     * goes past picocli: its classes are of a format that no archive of classes takes, and to load
-     * and interpret them took longer than the start itself.
+     * goes past picocli, which reads the options of a command by reflection, and that is slow.
      *
      * @param terminal whether {@code out} is a terminal
      * @return the exit code

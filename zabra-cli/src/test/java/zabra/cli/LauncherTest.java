@@ -327,6 +327,33 @@ final class LauncherTest {
         assertThat(server()).as("another Java").contains("-Dzabra.aot.missing=true");
     }
 
+    @Test
+    void aCommandTakesItsCacheOnlyIfTheCacheExistsAndFitsTheFlags() throws Exception {
+        askRealJvm();
+        String stem = wanted(server()).toString().replace(".aot", "");
+        String small = "-XX:SharedArchiveFile=" + stem + "_znodes.aot";
+        assertThat(run("get", "/a").lines()).noneMatch(line -> line.contains("aot"));
+
+        Files.createFile(Path.of(stem + "_znodes.aot"));
+        Files.createFile(Path.of(stem + "_commands.aot"));
+        assertThat(run("status").lines())
+                .contains("-XX:SharedArchiveFile=" + stem + "_commands.aot");
+        environment.put("CLIENT_JVMFLAGS", "-Xmx1g");
+        assertThat(run("get", "/a").lines())
+                .contains(
+                        small,
+                        "-XX:+VerifySharedSpaces",
+                        "-Dzabra.aot.commands=" + stem + "_znodes.aot");
+        for (String flag : List.of("-Xmx40g", "-XX:+UseZGC", "-javaagent:a.jar", "-Xshare:off")) {
+            environment.put("CLIENT_JVMFLAGS", flag);
+            assertThat(run("get", "/a").lines()).as(flag).doesNotContain(small);
+        }
+
+        environment.clear();
+        Files.writeString(home.resolve("lib/zabra-cli.jar"), "another release");
+        assertThat(run("get", "/a").lines()).noneMatch(line -> line.contains("aot"));
+    }
+
     /** The owner of a link could change it after the launcher has looked at the directory. */
     @Test
     void theJvmGetsAPrivateCacheWithoutLinks() throws Exception {

@@ -3,23 +3,25 @@ package zabra.cli.aot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import zabra.cli.launcher.ServerJars;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.aot.AotCache;
 import zabra.tools.aot.CacheFile;
 
-/** {@code zabra aot}: writes the cache that makes servers start faster. */
+/** {@code zabra aot}: writes the caches that make servers and commands start faster. */
 @Command(
         name = "aot",
         description = {
-            "Makes servers on this machine start faster.",
+            "Makes servers and commands on this machine start faster.",
             "",
-            "Runs servers for about 20 seconds, with a temporary data directory, and writes a JVM"
-                + " AOT cache of about 40 MB beside the jars. `zabra server` and `zabra dev` use it"
-                + " from then on. The cache fits this Java, and a server with the present"
-                + " ZK_SERVER_HEAP, JVMFLAGS and SERVER_JVMFLAGS. The agents in these flags do not"
-                + " run. A server without a fitting cache runs this command by itself."
+            "Runs servers for about 20 seconds, with a temporary data directory, and writes three"
+                + " AOT caches of the JVM beside the jars, about 100 MB in all. Servers and"
+                + " commands use them from then on. The caches fit this Java, and a server with the"
+                + " present ZK_SERVER_HEAP, JVMFLAGS and SERVER_JVMFLAGS. The agents in these flags"
+                + " do not run. A server without a fitting cache runs this command by itself."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the cache was written", "1:something failed; nothing was changed"},
@@ -40,6 +42,11 @@ public final class AotCommand extends Subcommand {
         // The jars or Java may have been replaced since that server started.
         if (!new CacheFile(target).hasJarsOf(new CacheFile(Path.of(own)))) {
             throw new IOException("the jars or Java have changed, so " + target + " would not fit");
+        }
+        // A check trusts the jars from which a cache was made.
+        Optional<String> damaged = ServerJars.findDamaged();
+        if (damaged.isPresent()) {
+            throw new IOException(damaged.get());
         }
         AotCache.build(
                 Path.of(launcher),

@@ -1,5 +1,6 @@
 package zabra.cli.launcher;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,11 +17,12 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import zabra.tools.aot.JarStamp;
 
 /**
  * Finds a missing or damaged jar of the server. The JVM skips such a jar without a word, and the
- * server would fail only when it needs a class, for example for its first TLS connection. This
- * class uses only the JDK.
+ * server would fail only when it needs a class, for example for its first TLS connection. The
+ * search for a missing jar uses only the JDK.
  */
 public final class ServerJars {
 
@@ -94,17 +96,23 @@ public final class ServerJars {
 
     /**
      * Also reads each jar, compares its files with their checksums, and looks for a second version
-     * beside it.
+     * beside it. A training has done that before it made a cache. So this method need not unpack
+     * the jars that are unchanged since the training of this command's cache.
      */
     public static Optional<String> findDamaged() {
-        return findDamaged(ServerJars.class.getClassLoader());
+        String cache = System.getProperty(StaleCache.OF_COMMAND);
+        return findDamaged(
+                ServerJars.class.getClassLoader(),
+                cache == null
+                        ? List.of()
+                        : JarStamp.unchangedJars(Path.of(cache), JarStamp.classPath()));
     }
 
-    static Optional<String> findDamaged(ClassLoader loader) {
+    static Optional<String> findDamaged(ClassLoader loader, List<File> intact) {
         return findMissing(loader)
                 .or(() ->
                         NEEDED.parallelStream()
-                                .flatMap(jar -> damage(jar, loader).stream())
+                                .flatMap(jar -> damage(jar, loader, intact).stream())
                                 .findFirst());
     }
 
@@ -112,7 +120,7 @@ public final class ServerJars {
         return jar.className.replace('.', '/').concat(".class");
     }
 
-    private static Optional<String> damage(Jar jar, ClassLoader loader) {
+    private static Optional<String> damage(Jar jar, ClassLoader loader, List<File> intact) {
         try {
             List<Path> files = new ArrayList<>();
             for (URL each : Collections.list(loader.getResources(classFile(jar)))) {
@@ -120,7 +128,7 @@ public final class ServerJars {
                     files.add(Path.of(inJar.getJarFileURL().toURI()));
                 }
             }
-            if (!files.isEmpty()) {
+            if (!files.isEmpty() && !intact.contains(files.getFirst().toFile())) {
                 read(files.getFirst());
             }
             return secondVersion(jar, files);

@@ -11,22 +11,29 @@ import java.util.List;
 import zabra.tools.aot.JarStamp;
 
 /**
- * Keeps a server from running the classes of other jars, whichever script or flag has chosen the
- * cache. The JVM uses a cache only for its own class loaders. So a new class loader reads the jars,
- * and the process begins again there.
+ * Keeps a process from running the classes of other jars. For a server it does not matter which
+ * script or flag has chosen the cache. The JVM uses a cache only for its own class loaders. So a
+ * new class loader reads the jars, and the process begins again there.
  */
 public final class StaleCache {
     /** The system property that names a cache of other jars, which this process does not use. */
     static final String PROPERTY = "zabra.aot.stale";
 
+    /** The system property that names the cache of a command. The JVM's list of flags is slow. */
+    static final String OF_COMMAND = "zabra.aot.commands";
+
     private StaleCache() {}
 
     /** Returns false at once if the JVM has the right classes. Otherwise it runs the main class. */
     public static boolean ranWithout(Class<?> main, String[] args) {
-        if (!ClassLoader.getSystemClassLoader().equals(main.getClassLoader())) {
+        boolean isServer = args.length > 0 && List.of("server", "dev").contains(args[0]);
+        String chosen =
+                isServer
+                        ? chosenCache(ManagementFactory.getRuntimeMXBean().getInputArguments())
+                        : System.getProperty(OF_COMMAND);
+        if (chosen == null || !ClassLoader.getSystemClassLoader().equals(main.getClassLoader())) {
             return false;
         }
-        String chosen = chosenCache(ManagementFactory.getRuntimeMXBean().getInputArguments());
         // Without a flag, checks the JDK's archive, because an image links that file to its cache.
         Path cache =
                 chosen.isEmpty()

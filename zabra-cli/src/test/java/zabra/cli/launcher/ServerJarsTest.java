@@ -55,7 +55,7 @@ final class ServerJarsTest {
             write(home.resolve(place).resolve("old.jar"), ServerJars.NEEDED.subList(0, 1))
         };
         try (URLClassLoader loader = new URLClassLoader(jars, null)) {
-            assertThat(ServerJars.findDamaged(loader).stream())
+            assertThat(ServerJars.findDamaged(loader, List.of()).stream())
                     .hasSize(refused ? 1 : 0)
                     .allMatch(text -> text.contains("all.jar and old.jar have the class"));
         }

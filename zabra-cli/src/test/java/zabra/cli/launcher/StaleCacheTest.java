@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StaleCacheTest {
     /** Stands for a server, and says whether a cache can have given it its classes. */
@@ -24,15 +26,19 @@ final class StaleCacheTest {
         }
     }
 
-    private static String start(Path cache) throws Exception {
+    private static String start(Path cache, String command) throws Exception {
         Process java =
                 new ProcessBuilder(
                                 System.getProperty("java.home") + "/bin/java",
                                 "-Xmx64m",
                                 "-XX:SharedArchiveFile=" + cache,
+                                command.equals("server")
+                                        ? "-Dunused"
+                                        : "-Dzabra.aot.commands=" + cache,
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                Server.class.getName())
+                                Server.class.getName(),
+                                command)
                         .redirectErrorStream(true)
                         .start();
         String said = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -40,16 +46,19 @@ final class StaleCacheTest {
         return said;
     }
 
-    @Test
-    void aServerWithACacheOfOtherJarsLoadsItsClassesAgain(@TempDir Path directory)
+    @ParameterizedTest
+    @ValueSource(strings = {"server", "get"})
+    void aProcessWithACacheOfOtherJarsLoadsItsClassesAgain(String command, @TempDir Path directory)
             throws Exception {
         Path ofTheJdk = Path.of(System.getProperty("java.home"), "lib/server/classes.jsa");
         assumeTrue(Files.exists(ofTheJdk), "needs a JDK with a class archive");
         Path cache = Files.copy(ofTheJdk, directory.resolve("own.jsa"));
-        assertThat(start(cache)).isEqualTo("cache\n");
+        assertThat(start(cache, command)).isEqualTo("cache\n");
 
         assertThat(cache.toFile().setLastModified(1_000)).isTrue();
-        assertThat(start(cache)).contains(cache + " was made from other jars").endsWith("\njars\n");
+        assertThat(start(cache, command))
+                .contains(cache + " was made from other jars")
+                .endsWith("\njars\n");
     }
 
     @Test

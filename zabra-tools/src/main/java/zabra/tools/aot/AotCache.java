@@ -17,7 +17,10 @@ import zabra.tools.dev.FreePorts;
 import zabra.tools.dev.ProcessEnd;
 import zabra.tools.dev.ServerFiles;
 
-/** Builds a {@link CacheFile} from the classes that servers load under all kinds of request. */
+/**
+ * Builds a {@link CacheFile} from the classes that servers load under all kinds of request, and
+ * each {@link CommandCache}.
+ */
 public final class AotCache {
 
     private static final String CACHE = "zabra.aot";
@@ -26,7 +29,6 @@ public final class AotCache {
     /** Only classes: no profiles and no machine code. Decision 0205 has the reasons. */
     private static final List<String> TRAINING =
             List.of(
-                    "-XX:AOTCacheOutput=" + CACHE,
                     // The training ends before the full compiler pays off.
                     "-XX:TieredStopAtLevel=1",
                     "-XX:+IgnoreUnrecognizedVMOptions",
@@ -66,7 +68,10 @@ public final class AotCache {
             out.println("Training: running temporary servers for about 20 seconds");
             JarStamp stamp = JarStamp.ofInstallation(JarStamp.classPath());
             List<String> fitting = fitting(target, flag);
-            train(launcher, directory, joined(fitting, target.isLinked() ? TRAINING : LISTING));
+            train(
+                    launcher,
+                    directory,
+                    joined(fitting, target.isLinked() ? recording(CACHE) : LISTING));
             if (!target.isLinked()) {
                 TrainingServer.runJvm(launcher, directory, joined(fitting, DUMP));
             }
@@ -74,18 +79,41 @@ public final class AotCache {
             List<String> with = joined(fitting, required(CACHE));
             long withMillis = firstAnswerMillis(launcher, directory, with);
             long withoutMillis = firstAnswerMillis(launcher, directory, WITHOUT);
-            // The replacement is atomic, because a server may start meanwhile.
+            trainCommands(launcher, directory, flag);
+            for (CommandCache each : CommandCache.values()) {
+                files.append(each.ending(), stamp.bytes());
+                install(directory.resolve(each.ending()), target.of(each));
+            }
             Path cache = directory.resolve(CACHE);
-            DurableFiles.replaceLike(
-                    target.jarBeside().orElse(cache),
-                    target.path(),
-                    file -> Files.copy(cache, file));
+            install(cache, target);
             target.removeOutdated();
             out.printf(
                     "%s: %d MB%nTime to the first answer: %d ms with the cache, %d ms without it%n",
                     target.path(), Files.size(cache) / 1_000_000, withMillis, withoutMillis);
         } catch (BenchException e) {
             throw new IOException("the training failed: " + e.getMessage(), e);
+        }
+    }
+
+    /** The replacement is atomic, because a process may start meanwhile. */
+    private static void install(Path cache, CacheFile target) throws IOException {
+        DurableFiles.replaceLike(
+                target.jarBeside().orElse(cache), target.path(), file -> Files.copy(cache, file));
+    }
+
+    private static List<String> recording(String cache) {
+        return joined(List.of("-XX:AOTCacheOutput=" + cache), TRAINING);
+    }
+
+    private static void trainCommands(Path launcher, Path directory, String flag)
+            throws IOException, InterruptedException {
+        ServerFiles.delete(directory.resolve("data"));
+        try (TrainingServer server = start(launcher, directory, WITHOUT)) {
+            server.firstAnswerMillis();
+            for (CommandCache each : CommandCache.values()) {
+                server.runCommands(launcher, each, joined(List.of(flag), recording(each.ending())));
+            }
+            server.stop();
         }
     }
 

@@ -39,6 +39,11 @@ public record CacheFile(Path path) {
         return Arrays.stream(stem.split("_")).skip(1).map(flag -> "-XX:" + flag).toList();
     }
 
+    /** A cache of the commands, for the same jars and the same Java. */
+    CacheFile of(CommandCache commands) {
+        return new CacheFile(path.resolveSibling(checksum(name()) + commands.ending()));
+    }
+
     /** The same cache in another directory. */
     public CacheFile in(Path directory) {
         return new CacheFile(directory.resolve(name()));
@@ -86,9 +91,14 @@ public record CacheFile(Path path) {
         removeOthers(name -> !checksum(name).equals(checksum(name())));
     }
 
-    /** Removes the caches beside this one, but not the cache for a server with usual flags. */
+    /** Removes the caches beside this one, but not those for commands and for usual flags. */
     public void removeUnused() throws IOException {
-        removeOthers(name -> !name.equals(checksum(name()) + ".aot"));
+        List<String> usual =
+                List.of(
+                        checksum(name()) + ".aot",
+                        of(CommandCache.ZNODES).name(),
+                        of(CommandCache.COMMANDS).name());
+        removeOthers(name -> !usual.contains(name));
     }
 
     /** The cache of a running server always stays, and so does the output of its training. */

@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
 
 /**
  * Says from which jars a cache was made. A training appends the stamp to the cache, where the JVM
@@ -45,18 +44,18 @@ public record JarStamp(int jars, long checksum) {
     }
 
     private static JarStamp of(List<File> jars) throws IOException {
-        CRC32 first = new CRC32();
-        CRC32C second = new CRC32C();
+        CRC32 checksum = new CRC32();
+        long bytes = 0;
         byte[] buffer = new byte[BUFFER_BYTES];
         for (File jar : jars) {
             try (InputStream in = new FileInputStream(jar)) {
                 for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-                    first.update(buffer, 0, length);
-                    second.update(buffer, 0, length);
+                    checksum.update(buffer, 0, length);
+                    bytes += length;
                 }
             }
         }
-        return new JarStamp(jars.size(), first.getValue() << Integer.SIZE | second.getValue());
+        return new JarStamp(jars.size(), bytes << Integer.SIZE | checksum.getValue());
     }
 
     byte[] bytes() {
@@ -75,6 +74,27 @@ public record JarStamp(int jars, long checksum) {
                 : Optional.empty();
     }
 
+    private List<File> jarsIn(List<File> classPath) {
+        return classPath.subList(0, Math.clamp(jars, 0, classPath.size()));
+    }
+
+    /** The equals method of a record would link method handles during the start. */
+    private boolean fits(List<File> classPath) throws IOException {
+        return of(jarsIn(classPath)).checksum == checksum;
+    }
+
+    /** The jars that have the same bytes as in the training of this cache: all of them, or none. */
+    public static List<File> unchangedJars(Path cache, List<File> classPath) {
+        try {
+            Optional<JarStamp> stamp = read(cache);
+            return stamp.isPresent() && stamp.get().fits(classPath)
+                    ? stamp.get().jarsIn(classPath)
+                    : List.of();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
     /**
      * Whether the cache may have classes that the class path does not have now. An unreadable file
      * counts, too.
@@ -87,9 +107,7 @@ public record JarStamp(int jars, long checksum) {
         try {
             Optional<JarStamp> stamp = read(cache);
             if (stamp.isPresent()) {
-                int jars = Math.clamp(stamp.get().jars, 0, classPath.size());
-                // The equals method of a record would link method handles during the start.
-                return of(classPath.subList(0, jars)).checksum != stamp.get().checksum;
+                return !stamp.get().fits(classPath);
             }
             long made = cache.toFile().lastModified();
             return isChosen

@@ -71,8 +71,26 @@ final class TrainingServer implements AutoCloseable {
     /** Runs a server's JVM with flags that give it another job than the server, and waits. */
     static void runJvm(Path launcher, Path directory, List<String> flags)
             throws IOException, InterruptedException {
-        File log = directory.resolve("log").toFile();
-        Process process = command(launcher, directory, flags).redirectOutput(log).start();
+        run(command(launcher, directory, flags), directory.resolve("log").toFile());
+    }
+
+    /** Runs the commands of a cache against this server, in one JVM with these flags. */
+    void runCommands(Path launcher, CommandCache cache, List<String> flags)
+            throws IOException, InterruptedException {
+        Path directory = log.toPath().getParent();
+        ProcessBuilder builder = command(launcher, directory, List.of());
+        builder.command(
+                launcher.toString(),
+                CommandCache.TRAINING,
+                cache.name(),
+                "127.0.0.1:" + clients.getPort());
+        builder.environment().put("CLIENT_JVMFLAGS", String.join(" ", flags));
+        run(builder, directory.resolve("commands.log").toFile());
+    }
+
+    private static void run(ProcessBuilder builder, File log)
+            throws IOException, InterruptedException {
+        Process process = builder.redirectOutput(log).start();
         try (TrainingServer jvm = new TrainingServer(process, System.nanoTime(), log, 0, 0)) {
             if (jvm.awaitEnd() != 0) {
                 throw jvm.failure("the JVM ended with " + process.exitValue());

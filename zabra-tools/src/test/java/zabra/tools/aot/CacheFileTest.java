@@ -32,18 +32,29 @@ final class CacheFileTest {
 
     @Test
     void cachesOfOtherJarsGoFirstAndThenThoseOfOtherFlags() throws IOException {
-        List<String> lasting = List.of(NEW, "zabra-1-2.aot", "zabra-cli.jar");
+        List<String> lasting =
+                List.of(
+                        NEW,
+                        "zabra-1-2.aot",
+                        "zabra-1-2_znodes.aot",
+                        "zabra-1-2_commands.aot",
+                        "zabra-cli.jar");
         for (String name : lasting) {
             Files.createFile(directory.resolve(name));
         }
-        for (String name : List.of("zabra-1-2.jsa", "zabra-3-4.aot", "zabra-3-4.jsa.log")) {
+        for (String name :
+                List.of(
+                        "zabra-1-2.jsa",
+                        "zabra-3-4.aot",
+                        "zabra-3-4_znodes.aot",
+                        "zabra-3-4.jsa.log")) {
             Files.createFile(directory.resolve(name));
         }
         CacheFile cache = new CacheFile(directory.resolve(NEW));
 
         cache.removeOutdated();
         assertThat(directory.toFile().list())
-                .hasSize(4)
+                .hasSize(lasting.size() + 1)
                 .containsAll(lasting)
                 .contains("zabra-1-2.jsa");
         cache.removeUnused();

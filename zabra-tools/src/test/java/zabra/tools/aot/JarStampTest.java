@@ -51,6 +51,16 @@ final class JarStampTest {
     }
 
     @Test
+    void onlyAStampThatFitsProvesThatJarsAreUnchanged() throws IOException {
+        List<File> classPath = List.of(a, b, jar("own/c.jar", "the user's"));
+        assertThat(JarStamp.unchangedJars(cache, classPath)).containsExactly(a, b);
+        jar("lib/b.jar", "Second");
+        assertThat(JarStamp.unchangedJars(cache, classPath)).isEmpty();
+        Files.writeString(cache, "no stamp");
+        assertThat(JarStamp.unchangedJars(cache, classPath)).isEmpty();
+    }
+
+    @Test
     void aMissingOrMovedFileDoesNotFit() throws IOException {
         assertThat(isStale(a)).isTrue();
         assertThat(isStale(b, a)).isTrue();
