@@ -82,6 +82,7 @@ final class ModulesTest {
                                     "zabra.json",
                                     "zabra.admin",
                                     "zabra.console",
+                                    "javax.crypto",
                                     "javax.security.sasl",
                                     "io.prometheus",
                                     "com.sun.management",
