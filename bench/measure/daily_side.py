@@ -101,13 +101,15 @@ def shipped_jars(java: Path) -> str:
 
 @functools.cache
 def program_path(java: Path, home: Path) -> str:
-    """Builds the test kit of a checkout, and compiles SOURCES."""
+    """Compiles SOURCES. In a checkout, it first builds the test kit."""
+    names = ("testkit", "client", "wire")
     if (home / "pom.xml").exists():
-        build: Command = [home / "bin" / "maven", "-B", "-q", "-pl", "zabra-testkit", "-am", "-Dmaven.test.skip", "package"]
-        if not list(home.glob("zabra-testkit/target/zabra-testkit-*T.jar")):
-            subprocess.run(build, check=True, cwd=home, env=dict(os.environ, JAVA_HOME=str(java)), stdout=2)
-    names = [f"zabra-{name}-*[0-9T].jar" for name in ("testkit", "client", "wire")]
-    ours = [str(next(jar for jar in home.rglob(name) if "bundle" not in jar.parts)) for name in names]
+        build = [str(home / "bin" / "maven"), "-B", "-q", "-pl", "zabra-testkit", "-am", "-Dmaven.test.skip", "package"]
+        subprocess.run(build, check=True, cwd=home, env=dict(os.environ, JAVA_HOME=str(java)), stdout=2)
+        patterns = [f"zabra-{name}/target/zabra-{name}-*[0-9T].jar" for name in names]
+    else:
+        patterns = [f"**/zabra-{name}-*[0-9T].jar" for name in names]
+    ours = [str(next(home.glob(pattern))) for pattern in patterns]
     jars = ":".join([*ours, f"{fetch('reference', java)}/*"])
     classes = BENCH / "target" / "daily"
     compiler: Command = [java / "bin" / "javac", "-nowarn", "-proc:none", "-cp", jars, "-d", classes]
@@ -120,7 +122,7 @@ def side(kind: str, home: Path | None, lab: Lab, state: State) -> Iterator[Side]
     admin, console = free_ports(2)
     lines = [NO_SNAPSHOT, "4lw.commands.whitelist=*", "extendedTypesEnabled=true", "maxSessionTimeout=600000"]
     lines += [f"admin.serverPort={admin}", "admin.serverAddress=127.0.0.1"]
-    server = lab.make(kind, extra=[*lines, f"console.port={console}"] if home else lines)
+    server = lab.make(kind, extra=[*lines, f"console.port={console}", "console.ipIdentity=true"] if home else lines)
     config = server.directory / "zoo.cfg"
     config.write_text(config.read_text().replace("admin.enableServer=false\n", ""))
     if home:
