@@ -1,12 +1,14 @@
 package zabra.cli;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.AutoComplete;
+import zabra.storage.DurableFiles;
 
 /**
  * Writes the completion for Bash and Zsh from the commands' options. {@code bin/package} runs it.
@@ -40,8 +42,12 @@ public final class Completion {
     public static void main(String[] args) throws IOException {
         Path directory = Files.createDirectories(Path.of(args[0]));
         String bash = bash();
-        Files.writeString(directory.resolve("zabra.bash"), bash);
-        Files.writeString(directory.resolve("_zabra"), ZSH.replace("BASH_SCRIPT", bash));
+        write(directory.resolve("zabra.bash"), bash);
+        write(directory.resolve("_zabra"), ZSH.replace("BASH_SCRIPT", bash));
+    }
+
+    private static void write(Path file, String script) throws IOException {
+        DurableFiles.replace(file, out -> out.write(script.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String bash() {

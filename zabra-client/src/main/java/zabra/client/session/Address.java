@@ -1,6 +1,7 @@
 package zabra.client.session;
 
 import java.net.InetSocketAddress;
+import java.util.Objects;
 
 /**
  * A server.
@@ -15,12 +16,12 @@ public record Address(String name, InetSocketAddress socket, boolean fallback) {
     public boolean equals(Object other) {
         return other instanceof Address that
                 && name.equals(that.name)
-                && socket.equals(that.socket)
+                && Objects.equals(socket, that.socket)
                 && fallback == that.fallback;
     }
 
     @Override
     public int hashCode() {
-        return socket.hashCode();
+        return name.hashCode();
     }
 }
