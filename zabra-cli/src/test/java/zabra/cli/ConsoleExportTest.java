@@ -98,6 +98,18 @@ final class ConsoleExportTest implements Clock {
     }
 
     @Test
+    void newDataNeverGetsTheAclThatAnEarlierCallHasRead() throws Exception {
+        Map<?, ?> first = begin("/app");
+        List<Acl> other = List.of(new Acl(Acl.READ | Acl.WRITE | Acl.ADMIN, Id.ANYONE));
+        client.setAcl("/app/a/binary", other, -1).await();
+        client.set("/app/a/binary", "secret".getBytes(UTF_8), -1).await();
+        assertThat(finish(first).lines().filter(line -> line.contains("secret")))
+                .singleElement()
+                .asString()
+                .contains("world:anyone:rwa");
+    }
+
+    @Test
     void writesTheSameFileAsTheCommand() throws Exception {
         for (String root : List.of("/", "/app", "/app/a-")) {
             String file = finish(begin(root));

@@ -56,6 +56,11 @@ public record Node(
         return Paths.isIn(path, "/zookeeper");
     }
 
+    /** Whether the ACL that came with one stat still holds at another stat of the same path. */
+    public static boolean keepsAcl(Stat earlier, Stat later) {
+        return earlier.czxid() == later.czxid() && earlier.aversion() == later.aversion();
+    }
+
     public static Node of(String path, @Nullable Slice data, List<Acl> acl, Stat stat, long owner) {
         // The cversion counts creates and deletes, and the sequence number only creates.
         int sequence = (stat.cversion() + stat.numChildren()) >>> 1;

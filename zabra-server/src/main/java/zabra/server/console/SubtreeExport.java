@@ -135,10 +135,14 @@ final class SubtreeExport {
             if (deleted != null && Paths.isIn(znode.path(), deleted)) {
                 continue;
             }
-            if (exists(znode.path(), replies.get(i)) && znode.stat() != null) {
-                lines.writeBytes(writer.add(node(znode, replies.get(i).record())));
-            } else {
+            Node node =
+                    exists(znode.path(), replies.get(i)) && znode.stat() != null
+                            ? node(znode, replies.get(i).record())
+                            : null;
+            if (node == null) {
                 deleted = znode.path();
+            } else {
+                lines.writeBytes(writer.add(node));
             }
         }
         return lines.toByteArray();
@@ -204,20 +208,33 @@ final class SubtreeExport {
         return stat;
     }
 
-    private static Node node(Described znode, JuteReader reply) throws ApiException {
+    /** Returns null if the znode has been deleted since this reply. */
+    private Node node(Described znode, JuteReader reply) throws ApiException {
         byte[] data = reply.readBuffer();
         if (data != null && data.length > ZNODE_BYTES_MAX) {
             throw stoppedAt(
                     znode.path(),
                     ApiException.invalid("It is too large for the console. Use zabra export."));
         }
+        Stat now = Stat.read(reply);
+        List<Acl> acl = znode.acl();
+        if (!Node.keepsAcl(znode.stat(), now)) {
+            // Reads the ACL again, because the old one might open the new data to more users.
+            Reply again =
+                    user.requestAll(OpCode.GET_ACL, List.of(out -> out.writeString(znode.path())))
+                            .getFirst();
+            if (!exists(znode.path(), again)) {
+                return null;
+            }
+            acl = Acl.readList(again.record());
+        }
         Node node =
                 Node.of(
                         znode.path(),
                         data == null ? null : Slice.of(data),
-                        znode.acl(),
+                        acl,
                         znode.stat(),
-                        Stat.read(reply).ephemeralOwner());
+                        now.ephemeralOwner());
         if (node.hasHiddenAcl()) {
             throw stoppedAt(
                     znode.path(),

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import zabra.admin.export.Node;
 import zabra.client.ClientException;
+import zabra.client.Permissions;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
@@ -67,11 +68,19 @@ final class LiveNodes implements Nodes {
             if (deleted != null && Paths.isIn(path, deleted)) {
                 continue;
             }
+            List<Acl> acl = read.acl();
+            if (znode != null && !Node.keepsAcl(stat, znode.stat())) {
+                // Reads both again, because the old ACL might open the new data to more users.
+                Reply<Znode> data = client.get(path);
+                Permissions permissions = unlessDeleted(client.getAcl(path));
+                znode = permissions == null ? null : unlessDeleted(data);
+                acl = permissions == null ? acl : permissions.acl();
+            }
             if (znode != null) {
                 return Node.of(
                         path,
                         znode.data() == null ? null : Slice.of(znode.data()),
-                        read.acl(),
+                        acl,
                         stat,
                         znode.stat().ephemeralOwner());
             }

@@ -312,6 +312,32 @@ final class ExportTest {
     }
 
     @Test
+    void newDataNeverGetsTheAclThatTheWalkHasReadAhead() throws Exception {
+        client.create("/ahead", null).await();
+        // These fill the window of data, so the last two znodes have only their ACLs read.
+        for (int i = 0; i < 6; i++) {
+            client.create("/ahead/" + i, new byte[1_000_000]).await();
+        }
+        client.create("/ahead/closed", null).await();
+        client.create("/ahead/replaced", null).await();
+        LiveNodes nodes = new LiveNodes(client, "/ahead", "");
+        nodes.next();
+
+        List<Acl> other = List.of(new Acl(Acl.ALL & ~Acl.CREATE, Id.ANYONE));
+        client.setAcl("/ahead/closed", other, -1).await();
+        client.set("/ahead/closed", BINARY, -1).await();
+        client.delete("/ahead/replaced", -1).await();
+        client.create("/ahead/replaced", BINARY, CreateMode.PERSISTENT, other).await();
+        List<Node> rest = new ArrayList<>();
+        for (Node node = nodes.next(); node != null; node = nodes.next()) {
+            rest.add(node);
+        }
+        client.deleteAll("/ahead").await();
+        assertThat(rest.subList(6, 8)).map(Node::bytes).containsExactly(BINARY, BINARY);
+        assertThat(rest.subList(6, 8)).map(Node::acl).containsExactly(other, other);
+    }
+
+    @Test
     void aFailedExportLeavesNoFileAndReplacesNone() throws IOException {
         Path file = home.resolve("export");
         assertThatIOException()
