@@ -19,7 +19,7 @@ public final class StaleCache {
     /** The system property that names a cache of other jars, which this process does not use. */
     static final String PROPERTY = "zabra.aot.stale";
 
-    /** The system property that names the cache of a command. The JVM's list of flags is slow. */
+    /** Names the cache of a command. A system property is faster to read than the JVM's flags. */
     static final String OF_COMMAND = "zabra.aot.commands";
 
     private StaleCache() {}

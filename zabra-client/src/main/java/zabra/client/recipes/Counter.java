@@ -162,7 +162,7 @@ public final class Counter {
             }
         }
 
-        /** Clients that repeated at once would all collide again, and only one would succeed. */
+        /** Waits for a random time, because clients that all repeat at once collide again. */
         private void pause() {
             wakeAfter(driver.random().nextInt(pauseMillis));
             pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);

@@ -68,7 +68,7 @@ final class HistoryApi {
         // This request renews the identities, and counts for the user's limits.
         user.request(OpCode.SYNC, out -> out.writeString(path));
         Question question = new Question(path, user.identities(), administrators.test(user));
-        // The log may already have later transactions, which may never be committed.
+        // Ends at the zxid of the tree, because later transactions in the log may be uncommitted.
         Position end = Position.after(browser.zxidUnlessUnreadable(path, question.identities()));
         if (request.has("ticket")) {
             end = tickets.read(question, request.text("ticket"));
@@ -134,7 +134,10 @@ final class HistoryApi {
                 .put("undo", HistoryRow.undoOf(question.path()).toString());
     }
 
-    /** A follower may apply a transaction before it has written that transaction to its own log. */
+    /**
+     * Repeats while the log ends too early, because a follower may apply a transaction before it
+     * logs that transaction.
+     */
     private HistoryPiece read(
             StoredHistory files,
             DataFile snapshot,

@@ -66,7 +66,7 @@ final class HistoryPiece {
         this.pace = pace;
     }
 
-    /** Returns false if the log ends before the position. The rows then prove no right. */
+    /** Returns false if the log ends before the position. Nobody may see the rows then. */
     boolean search(Position end) throws IOException {
         try (LogCursor cursor = files.after(snapshot.zxid())) {
             while (cursor.next()) {

@@ -13,8 +13,8 @@ import zabra.server.console.HistoryPiece.Position;
 import zabra.server.console.HistoryPiece.Question;
 
 /**
- * Signs the position at which a page may continue a history. The newer pieces have proved the right
- * to the older ones, so a user must not choose a position. The server keeps no state for a search.
+ * Signs the position at which a page may continue a history. A user must not choose that position,
+ * because a newer ACL may forbid the older changes. The server keeps no state for a search.
  * Thread-safe.
  */
 final class HistoryTickets {
@@ -52,7 +52,7 @@ final class HistoryTickets {
     Position read(Question question, String ticket) throws ApiException {
         if (ticket.matches("\\d{1,19}\\.\\d{1,10}\\.\\p{XDigit}+")) {
             String[] parts = ticket.split("\\.", -1);
-            // Both numbers fit if they have no sign, and a wrong one fails the comparison.
+            // A number that is too large overflows here, and then fails the comparison.
             Position position =
                     new Position(Long.parseUnsignedLong(parts[0]), (int) Long.parseLong(parts[1]));
             if (MessageDigest.isEqual(utf8(write(question, position)), utf8(ticket))) {

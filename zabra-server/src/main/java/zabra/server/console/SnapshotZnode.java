@@ -35,7 +35,8 @@ record SnapshotZnode(@Nullable Slice data, List<Acl> acl, boolean ephemeral) {
         if (!search.found || !exact) {
             return Optional.empty();
         }
-        // The ACLs stand before the znodes, and all of them together may be large.
+        // Reads the file again, because the ACLs stand before the znodes, and may be too many to
+        // keep.
         if (search.aclKey != OPEN_ACL_KEY) {
             try {
                 SnapshotReader.read(disk, snapshot.name(), search);

@@ -33,11 +33,12 @@ final class SubtreeExport {
 
     private static final int BATCH_MAX = 128;
 
-    /** One batch reads about so much data, unless a single znode has more. */
+    /** One batch reads about this much data, unless a single znode has more. */
     private static final int BATCH_BYTES = 64 << 10;
 
     /**
-     * A limit may slow the user's requests. After a batch of this time, the batches begin small.
+     * After a batch that takes longer, the next has one request, because a limit may slow this
+     * user.
      */
     private static final int SLOW_BATCH_MILLIS = 100;
 
@@ -104,7 +105,7 @@ final class SubtreeExport {
         return writer.znodes();
     }
 
-    /** The stat is older than the data, so the second pass notices each change. */
+    /** Reads the ACLs and stats before the data, so the second pass notices each change. */
     private void readAcls() throws ApiException {
         List<Next> batch = take(firstPass);
         List<Reply> replies =

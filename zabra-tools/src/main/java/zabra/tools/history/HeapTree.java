@@ -109,7 +109,10 @@ final class HeapTree implements SortedTree, ReplayTarget<SortedTree> {
             unlisted = null;
         }
 
-        /** The view still shows the parent. An ancestor of the root has only one wanted child. */
+        /**
+         * Needs the parent in {@link #view}. Above the root, only the child towards the root
+         * counts.
+         */
         private List<String> wantedChildren(String parent) {
             if (!Paths.isIn(parent, root)) {
                 int from = Paths.child(parent, "").length();

@@ -130,8 +130,7 @@ final class CommandProcesses {
     /** The same for processes that have got SIGTERM already. */
     List<ProcessHandle> killAt(long killNanos) throws InterruptedException {
         while (System.nanoTime() - killNanos < 0) {
-            // A search is slow on a machine with many processes, so it waits until the known ones
-            // end.
+            // Searches only after the known processes have ended, because a search can be slow.
             if (stillRunning().isEmpty() && find().isEmpty()) {
                 return List.of();
             }

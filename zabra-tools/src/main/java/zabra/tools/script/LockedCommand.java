@@ -57,7 +57,7 @@ public final class LockedCommand {
     public End run(ZabraClient client, Duration wait) throws IOException, InterruptedException {
         long beginNanos = System.nanoTime();
         try (Watchdog watchdog = Watchdog.start(mark)) {
-            // The wait may be zero, so the time to connect must not count.
+            // Connects first, because a wait of zero would end before the connection exists.
             client.exists(path).await();
             Optional<Grant> grant = acquire(client, wait, beginNanos);
             End end =
@@ -124,8 +124,9 @@ public final class LockedCommand {
     }
 
     /**
-     * The time with the lock. Renewals keep about half of the session timeout ahead. SIGTERM comes
-     * when a sixth is left, and SIGKILL when a 24th is left.
+     * Runs the command under a grant. Each renewal lets the grant last for about half of the
+     * session timeout. The command gets SIGTERM when a sixth of that timeout is left, and SIGKILL
+     * when a 24th is left.
      */
     private final class Hold {
         private final Grant grant;

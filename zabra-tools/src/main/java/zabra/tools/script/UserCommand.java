@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** A program and its arguments. It runs with the user's environment, output and terminal. */
 public record UserCommand(List<String> words) {
     /**
-     * bin/zabra changes some variables for Java. It first copies each to a name with this start.
+     * bin/zabra copies each variable to a name with this prefix, before it changes some for Java.
      */
     private static final String COPY = "ZABRA_CALLER_";
 
@@ -57,7 +57,10 @@ public record UserCommand(List<String> words) {
         }
     }
 
-    /** Leaves equal values alone, because Java could not write all of their bytes again. */
+    /**
+     * Restores the variables from their copies. It leaves an unchanged variable alone, because Java
+     * would damage bytes that are not valid text.
+     */
     private static void restore(Map<String, String> environment) {
         Map<String, String> given = Map.copyOf(environment);
         Set<String> names = given.keySet();

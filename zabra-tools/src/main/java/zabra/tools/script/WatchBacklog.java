@@ -46,7 +46,7 @@ final class WatchBacklog {
         Merged earlier = overflow.get(change.path());
         boolean isKnown = earlier == null ? existed : earlier.isKnown();
         if (change.znode() == null && !isKnown) {
-            // The number of such znodes has no bound.
+            // Drops a znode that came and went unseen, because their number has no bound.
             overflow.remove(change.path());
             add(new Gap("the output or the command was too slow for znodes that came and went"));
         } else if (earlier != null && earlier.line() instanceof Change first) {

@@ -28,7 +28,8 @@ import zabra.protocol.Paths;
  * changed since it was planned.
  *
  * <p>A multi cannot set an ACL. So the ACLs wait until the multi of the same steps has succeeded,
- * and then leave together. A write that a waiting ACL governs begins the next multi.
+ * and are then sent together. If the ACL of a znode waits, a write of that znode or its child goes
+ * into the next multi.
  */
 final class StepWriter implements Step.Visitor {
     static final int OPERATIONS_MAX = 1000;
@@ -160,8 +161,7 @@ final class StepWriter implements Step.Visitor {
 
     private void addAcl(Step step) throws IOException, InterruptedException {
         long more = HeapBytes.ofAcl(step.wanted().acl()) + size(step.path());
-        // An ACL that follows the descendants may lock this user out, so their ACLs must succeed
-        // first.
+        // Sends the ACLs of the descendants first, because this ACL may lock this user out.
         if (isFull(more)
                 || (!acls.isEmpty() && Paths.isIn(acls.lastEntry().getKey(), step.path()))) {
             send();

@@ -232,8 +232,10 @@ public final class TreeWalk {
     }
 
     /**
-     * @param first null unless the stat has been read. An ACL keeps its own stat, so that a later
-     *     look notices a change of that ACL
+     * A walk with ACLs keeps the stat that came with the ACL. The newer stat of the list would hide
+     * a change of that ACL.
+     *
+     * @param first null unless the stat has been read
      */
     private Answer readChildren(Unread znode, Permissions first) {
         Reply<Children> reply = client.children(znode.path());

@@ -48,7 +48,7 @@ final class Trial implements Step.Visitor {
     private final List<Write> batch = new ArrayList<>();
     private long bytes;
 
-    /** A multi cannot set an ACL, so these requests are in flight by themselves. */
+    /** The setAcl requests that wait for their replies. A multi cannot set an ACL. */
     private final List<AclTrial> acls = new ArrayList<>();
 
     /**
