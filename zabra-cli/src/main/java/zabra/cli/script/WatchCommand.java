@@ -30,8 +30,8 @@ import zabra.tools.script.WatchLine.Change;
             "Prints each change of a znode or a subtree.",
             "",
             "The znode need not exist. The watch survives a failover and an expired session. It may"
-                    + " skip values, and then prints a line that begins with \"missed\". It never"
-                    + " skips the last value."
+                    + " skip values, and then prints a line that begins with \"missed\". The last"
+                    + " value of a znode gets a line, if you may read the znode when it changes."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
