@@ -19,6 +19,11 @@ final class Together {
         ClientSession.of(client)
                 .driver()
                 .execute(() -> items.forEach(item -> sent.add(request.apply(item))));
+        if (sent.size() != items.size()) {
+            // The driver only logs what a task throws. A part of the requests must not pass as all.
+            throw new IllegalStateException(
+                    "The client sent only " + sent.size() + " of " + items.size() + " requests");
+        }
         return sent;
     }
 }
