@@ -18,19 +18,28 @@ public final class StandardOutput extends OutputStream {
 
     private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
     private final Consumer<String> complaint;
+    private final boolean repeatsFailure;
     private volatile IOException failure;
     private volatile boolean lost;
 
     /** For a caller that reports the exceptions. */
     public StandardOutput() {
-        this(_ -> {});
+        this(_ -> {}, true);
     }
 
     /**
-     * @param complaint is told once when output is lost, for a caller that hides exceptions
+     * For a {@code PrintWriter}, which hides exceptions and remembers the first one. Later writes
+     * throw nothing, because a writer would encode its full buffer again for each word.
+     *
+     * @param complaint is told once when output is lost
      */
     public StandardOutput(Consumer<String> complaint) {
+        this(complaint, false);
+    }
+
+    private StandardOutput(Consumer<String> complaint, boolean repeatsFailure) {
         this.complaint = complaint;
+        this.repeatsFailure = repeatsFailure;
     }
 
     @Override
@@ -42,7 +51,10 @@ public final class StandardOutput extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         if (failure != null) {
-            throw failure;
+            if (repeatsFailure) {
+                throw failure;
+            }
+            return;
         }
         try {
             out.write(bytes, offset, length);
