@@ -60,7 +60,9 @@ public final class AotCache {
     public static void build(Path launcher, CacheFile target, String flag, PrintWriter out)
             throws IOException, InterruptedException {
         if (!Files.isWritable(target.path().getParent())) {
-            throw new IOException(target.path().getParent() + " cannot be written");
+            throw new IOException(
+                    target.path().getParent()
+                            + " cannot be written. Run zabra aot as the owner of that directory");
         }
         try (TrainingDirectory files = TrainingDirectory.create()) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(files), "shutdown"));
@@ -87,12 +89,20 @@ public final class AotCache {
             Path cache = directory.resolve(CACHE);
             install(cache, target);
             target.removeOutdated();
+            for (CommandCache each : CommandCache.values()) {
+                printSize(target.of(each).path(), out);
+            }
+            printSize(target.path(), out);
             out.printf(
-                    "%s: %d MB%nTime to the first answer: %d ms with the cache, %d ms without it%n",
-                    target.path(), Files.size(cache) / 1_000_000, withMillis, withoutMillis);
+                    "Time to the first answer: %d ms with the cache, %d ms without it%n",
+                    withMillis, withoutMillis);
         } catch (BenchException e) {
             throw new IOException("the training failed: " + e.getMessage(), e);
         }
+    }
+
+    private static void printSize(Path cache, PrintWriter out) throws IOException {
+        out.printf("%s: %d MB%n", cache, Files.size(cache) / 1_000_000);
     }
 
     /** The replacement is atomic, because a process may start meanwhile. */
