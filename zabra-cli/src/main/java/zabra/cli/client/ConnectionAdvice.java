@@ -40,6 +40,9 @@ final class ConnectionAdvice {
     String toReach(boolean usesTls) {
         return ". Check that "
                 + options.serversText()
+                + (options.usesVariable()
+                        ? " (from " + ConnectionOptions.SERVERS_VARIABLE + ")"
+                        : "")
                 + " is the client port of a running server"
                 + (usesTls
                         ? ", and that this port uses TLS. The server's certificate must have that"

@@ -39,7 +39,7 @@ public final class ConnectionOptions {
     /** Stands for the value of {@code --auth} in a command that is printed. */
     public static final String HIDDEN_LOGIN = "SCHEME:SECRET";
 
-    private static final String SERVERS_VARIABLE = "ZABRA_SERVER";
+    static final String SERVERS_VARIABLE = "ZABRA_SERVER";
     private static final String SERVERS_DEFAULT = "localhost:2181";
 
     @Option(

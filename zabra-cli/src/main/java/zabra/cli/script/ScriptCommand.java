@@ -32,7 +32,8 @@ abstract class ScriptCommand extends Subcommand {
         int separator = all.indexOf("--");
         if (separator < 0 || !all.subList(separator + 1, all.size()).equals(words)) {
             throw report.usage(
-                    "Write -- between the path and the command, and the options before --");
+                    "Write -- between the path and the command, and the options before --."
+                            + " A zoo.cfg needs --local");
         }
         return Optional.of(new UserCommand(words));
     }
