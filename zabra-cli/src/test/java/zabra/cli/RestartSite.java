@@ -100,7 +100,7 @@ final class RestartSite implements AutoCloseable {
         for (Kind kind : kinds) {
             ClientBuilder builder =
                     ZabraClient.to(files.servers.address(sid))
-                            .timeout(Duration.ofSeconds(30))
+                            .sessionTimeout(Duration.ofSeconds(30))
                             .connectionWait(Duration.ofSeconds(20));
             switch (kind) {
                 case DIGEST -> {}

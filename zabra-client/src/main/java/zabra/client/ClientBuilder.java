@@ -49,12 +49,6 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** The older name of {@link #sessionTimeout}. */
-    public ClientBuilder timeout(Duration value) {
-        sessionTimeoutMillis = millis(value);
-        return this;
-    }
-
     /**
      * How long a request waits for a connection; the session timeout by default. The client tries
      * every server at least once.
@@ -62,11 +56,6 @@ public final class ClientBuilder {
     public ClientBuilder connectionWait(Duration value) {
         connectionWait = value;
         return this;
-    }
-
-    /** The older name of {@link #connectionWait}. */
-    public ClientBuilder patience(Duration value) {
-        return connectionWait(value);
     }
 
     /**

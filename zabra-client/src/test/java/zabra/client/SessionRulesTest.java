@@ -109,7 +109,8 @@ final class SessionRulesTest {
         driver.lookUpMillis = 20_000;
         builder.connectionWait(Duration.ZERO).silenceTimeout(Duration.ofDays(1));
         Reply<Void> reply =
-                ClientSession.connect(builder.timeout(Duration.ofSeconds(18)), driver).sync("/");
+                ClientSession.connect(builder.sessionTimeout(Duration.ofSeconds(18)), driver)
+                        .sync("/");
         driver.advance(20_000);
         driver.line().accept().answer(OpCode.SYNC, OK);
         assertThat(reply).isCompleted();

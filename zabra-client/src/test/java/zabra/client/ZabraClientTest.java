@@ -175,7 +175,7 @@ final class ZabraClientTest {
     @Test
     void whoWaitsInVainIsToldWhy() throws Exception {
         String address = "127.0.0.1:" + freePort();
-        try (ZabraClient client = ZabraClient.to(address).patience(Duration.ZERO).connect()) {
+        try (ZabraClient client = ZabraClient.to(address).connectionWait(Duration.ZERO).connect()) {
             assertThatThrownBy(client.get("/there")::await)
                     .hasMessageStartingWith("cannot connect to " + address + ": ");
         }
@@ -186,7 +186,8 @@ final class ZabraClientTest {
         try (ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> babble(port));
             String address = "127.0.0.1:" + port.getLocalPort();
-            try (ZabraClient client = ZabraClient.to(address).patience(Duration.ZERO).connect()) {
+            try (ZabraClient client =
+                    ZabraClient.to(address).connectionWait(Duration.ZERO).connect()) {
                 assertThatThrownBy(client.get("/there")::await)
                         .hasMessageStartingWith(address + " does not speak ZooKeeper's protocol");
             }

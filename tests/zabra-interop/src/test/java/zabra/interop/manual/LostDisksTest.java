@@ -126,7 +126,7 @@ final class LostDisksTest extends ThreeServers {
     private void write(int seconds, Runnable fault) throws InterruptedException {
         try (ZabraClient client =
                 ZabraClient.to(address(1) + "," + address(2) + "," + address(3))
-                        .patience(Duration.ofSeconds(5))
+                        .connectionWait(Duration.ofSeconds(5))
                         .connect()) {
             long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
             for (boolean last = false; !last; ) {

@@ -98,7 +98,7 @@ abstract class ThreeServers {
     }
 
     ZabraClient client(int sid) {
-        return ZabraClient.to(address(sid)).patience(Duration.ofMinutes(1)).connect();
+        return ZabraClient.to(address(sid)).connectionWait(Duration.ofMinutes(1)).connect();
     }
 
     /** The last command with this word that a command has printed. */
