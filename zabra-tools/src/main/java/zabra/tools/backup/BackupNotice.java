@@ -20,7 +20,7 @@ import zabra.tools.data.DataLocation;
  * fails because the server did not listen. One thread.
  */
 public final class BackupNotice {
-    /** An older release logs each word that it does not know. */
+    /** A server logs each word that it refuses. */
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(10);
 
     /** Sends a four-letter word to the server, if that is Zabra, and returns the answer. */

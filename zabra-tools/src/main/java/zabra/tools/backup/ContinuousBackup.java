@@ -218,7 +218,6 @@ public final class ContinuousBackup {
                 .anyMatch(one ->
                         one.name().equals(end.series())
                                 && one.isWhole()
-                                && one.isGuarded()
                                 && one.lastZxid() >= end.zxid());
     }
 

@@ -65,9 +65,8 @@ record Piece(
     }
 
     /**
-     * Zabra 0.2.0 does not see compressed objects, and would take the last other one for the end.
-     * It takes this object for a damaged piece after a gap. So it neither restores the series, nor
-     * continues it, nor deletes from it.
+     * An object without data, which stored series may have. Readers skip it, and the retention
+     * deletes it with its series.
      */
     static Piece guard(String series) {
         return new Piece(series, LOG, GUARD_ZXID - 1, GUARD_ZXID, GUARD_MILLIS, 0);

@@ -63,15 +63,6 @@ public record PieceStore(ObjectStore objects, BackupKeys keys, Map<String, Strin
         return piece;
     }
 
-    /** Writes {@link Piece#guard}. Its content is for people, and its checksum is wrong. */
-    Piece guard(String series) throws IOException {
-        Piece guard = Piece.guard(series);
-        objects.put(
-                guard.key(),
-                "This series needs Zabra 0.3.0 or later.\n".getBytes(StandardCharsets.UTF_8));
-        return guard;
-    }
-
     /**
      * Downloads an object, and returns its content.
      *

@@ -69,7 +69,6 @@ public final class Series {
     private List<Piece> snapshots;
     private Piece lastLog;
     private Piece lastIdle;
-    private boolean guarded;
     private boolean unlisted;
     private long objects;
     private long bytes;
@@ -183,7 +182,6 @@ public final class Series {
 
     private void add(Piece piece) {
         if (piece.isGuard()) {
-            guarded = true;
             return;
         }
         keyIds.add(piece.keyId());
@@ -308,11 +306,6 @@ public final class Series {
     /** Whether its directory cannot be read, so that nothing is known of it. */
     boolean isUnlisted() {
         return unlisted;
-    }
-
-    /** Whether it has its {@link Piece#guard}. */
-    boolean isGuarded() {
-        return guarded;
     }
 
     long objects() {

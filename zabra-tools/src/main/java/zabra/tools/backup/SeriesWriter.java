@@ -26,7 +26,6 @@ final class SeriesWriter {
     /** CRC-32C of the content of {@link #snapshot}; null until it is needed. */
     private Long snapshotChecksum;
 
-    private boolean guarded = true;
     private long bytes;
 
     SeriesWriter(StoredHistory files, PieceStore store, Piece snapshot) {
@@ -43,7 +42,6 @@ final class SeriesWriter {
         }
         store.objects().sync(series.name());
         SeriesWriter writer = new SeriesWriter(files, store, series.snapshots().getLast());
-        writer.guarded = series.isGuarded();
         if (series.lastLog().isPresent()) {
             StoredHistory end = series.history(store, List.of(series.lastLog().get()));
             try (LogCursor cursor = end.after(series.lastZxid() - 1)) {
@@ -127,10 +125,6 @@ final class SeriesWriter {
      * @throws StorageException if the log does not lead there
      */
     void append(long committed, PieceBuffer buffer) throws IOException {
-        if (!guarded) {
-            store.guard(series());
-            guarded = true;
-        }
         if (Zxid.epoch(committed) > Zxid.epoch(zxid()) && !leadsIntoEpoch(committed)) {
             return;
         }

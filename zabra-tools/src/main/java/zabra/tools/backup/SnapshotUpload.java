@@ -45,15 +45,12 @@ record SnapshotUpload(StoredHistory files, PieceStore store) {
         }
     }
 
-    /** The guard and the origin are stored first, so that no snapshot is without them. */
+    /** The origin is stored first, so that no snapshot is without one. */
     private Piece upload(
             String series, Origin origin, DataFile snapshot, DiskFile file, long size, Instant now)
             throws IOException {
         List<Piece> pieces = new ArrayList<>();
         try {
-            if (!store.objects().exists(Piece.guard(series).key())) {
-                pieces.add(store.guard(series));
-            }
             pieces.add(origin.write(store, series, snapshot.zxid(), now));
             for (long from = 0; from < size; from += Piece.BYTES) {
                 ByteBuffer bytes = ByteBuffer.wrap(read(file, from, size));

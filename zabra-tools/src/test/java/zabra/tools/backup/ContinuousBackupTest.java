@@ -304,7 +304,7 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         SnapshotUpload upload =
                 new SnapshotUpload(
                         server.files(),
-                        new PieceStore(new SmallStore(store, before.size() + 3), BackupKeys.NONE));
+                        new PieceStore(new SmallStore(store, before.size() + 2), BackupKeys.NONE));
         assertThatThrownBy(() -> upload.newest(Series.nameOf("two", now), "", 3, 4, now))
                 .hasMessage("full");
         assertThat(store.list("")).containsExactlyInAnyOrderElementsOf(before);
