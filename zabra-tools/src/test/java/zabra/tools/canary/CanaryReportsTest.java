@@ -111,10 +111,10 @@ final class CanaryReportsTest {
     }
 
     @Test
-    void peopleSeeTheReleaseAndProgramsTheCommit() {
+    void peopleAndProgramsSeeTheCommitOfAnotherBuild() {
         Summary run = summary(false, List.of());
         assertThat(List.of(CanaryText.of(run), chart()))
-                .allMatch(text -> text.contains("Zabra 0.7.0 (823f9c5)"));
+                .allMatch(text -> text.contains("Zabra 823f9c5"));
         assertThat(CanaryJson.of(run).toString()).contains("\"product\":\"Zabra 823f9c5\"");
     }
 
