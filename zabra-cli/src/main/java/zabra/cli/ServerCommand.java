@@ -22,7 +22,6 @@ import zabra.server.PeerLimits;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.run.ServerExit;
-import zabra.server.selfcheck.checklist.RootAcl;
 import zabra.server.serving.start.JvmFiles;
 import zabra.server.serving.start.StartInputs;
 import zabra.server.serving.start.StartTrial;
@@ -162,7 +161,6 @@ final class ServerCommand extends Subcommand {
                 return refuse(obstacle.get());
             }
             StartInputs inputs = new StartInputs(trial.config(), trial.logins().orElseThrow());
-            RootAcl.storedWarning(inputs.config()).ifPresent(this::warn);
             List<String> certificates =
                     ConfigSummary.certificates(inputs.config()).stream()
                             .map(Certificates::describe)

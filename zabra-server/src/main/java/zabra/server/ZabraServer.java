@@ -59,7 +59,6 @@ import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaThread;
 import zabra.server.selfcheck.capacity.CapacityMonitor;
 import zabra.server.selfcheck.checklist.OwnFacts;
-import zabra.server.selfcheck.checklist.RootAcl;
 import zabra.server.selfcheck.forecast.ChangeProofs;
 import zabra.server.selfcheck.forecast.ContradictionWatch;
 import zabra.server.selfcheck.forecast.Forecast;
@@ -530,7 +529,6 @@ public final class ZabraServer implements AutoCloseable {
         events.sessionFile().start(config.dirs().snapshotFiles());
         parts.push(events.sessionFile());
         startReports();
-        RootAcl.warning(config, status.rootAcl()).ifPresent(LOG::warn);
         ServerBeans beans = new ServerBeans(status, settings);
         parts.push(beans);
         events.audit()

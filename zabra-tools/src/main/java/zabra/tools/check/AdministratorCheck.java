@@ -24,8 +24,6 @@ final class AdministratorCheck {
     static void check(DataTree tree, Optional<ServerConfig> config, CheckReport report) {
         ZnodeView view = new ZnodeView();
         if (config.isPresent() && tree.find(Paths.ROOT, view)) {
-            RootAcl.warning(config.get(), view.acl())
-                    .ifPresent(text -> report.add(FindingKind.DATA_ROOT_ACL.found(text + ".")));
             checkOwners(tree, view.acl(), config.get(), report);
         }
         if (!tree.find(LimitText.PATH, view) || view.dataLength() <= 0) {
