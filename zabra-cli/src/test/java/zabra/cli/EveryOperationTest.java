@@ -138,7 +138,7 @@ final class EveryOperationTest {
         String forAnn = operation.path().equals("/next-flags") ? "refused" : forLocalUser;
         String forEve = FOR_STRANGERS.contains(operation.path()) ? "ok" : "refused";
 
-        for (String path : List.of(call.path(), RelayPath.ANY.path(2, call))) {
+        for (String path : List.of(call.path(), RelayPath.of(2, call))) {
             assertThat(byZnode("ann", call, path)).as(path).isEqualTo(forAnn);
             assertThat(byZnode("eve", call, path)).as(path).isEqualTo("refused");
         }

@@ -233,22 +233,13 @@ final class LocalAccessTest {
     }
 
     @Test
-    void theChecksAndTheLogWarnOfWhatAnyClientMayHaveWritten() throws Exception {
+    void theCheckWarnsOfWhatAnyClientMayHaveWritten() throws Exception {
         start();
-        assertThat(run(0, "server --check zoo.cfg").out()).doesNotContain("load.administrators");
-        run(0, "shell --local data setAcl / world:anyone:cdrw,digest:old:HASH:cdrwa");
         run(0, "limit set slow --path /payroll --requests 1 data");
-        String warning = "The ACL of / gives all permissions to digest:old. ";
-        assertThat(run(0, "server --check zoo.cfg").out()).contains(warning).doesNotContain("HASH");
         server.close();
 
         start();
-        assertThat(finalLog()).anyMatch(line -> line.startsWith(warning));
-        assertThat(run(0, "server --check zoo.cfg").out()).contains(warning);
-        assertThat(run(0, "server --check zoo.cfg --set load.administrators=sasl:ops").out())
-                .doesNotContain(warning);
         assertThat(Run.of("check", file.toString(), "--offline").out())
-                .contains(warning)
                 .doesNotContain("It applies");
         assertThat(Run.of("check", file.toString(), "--offline", "--json").out())
                 .contains("It applies: slow path=/payroll requests=1");

@@ -27,7 +27,7 @@ import zabra.json.JsonReader;
 import zabra.tools.connect.LocalTarget;
 import zabra.tools.data.DataLocation;
 
-/** The paths, words and calls between members, as releases 0.4.0 to 0.8.0 answer and send them. */
+/** The paths, words and calls between members, as release 0.9.0 answers and sends them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Timeout(120)
@@ -187,7 +187,7 @@ final class ReleasedOperationsTest {
                                 + " passes.");
     }
 
-    /** Release 0.8.0 writes this path. A check and its server may be of different releases. */
+    /** Release 0.9.0 writes this path. A check and its server may be of different releases. */
     @Test
     void theNextFlagsKeepTheirPath() throws Exception {
         String path =
@@ -228,8 +228,8 @@ final class ReleasedOperationsTest {
         get("/access/member/4/state");
         assertThat(received.getLast())
                 .contains(
-                        "'service':'access rules'",
-                        "'path':'/state'",
+                        "'service':'reports'",
+                        "'path':'/access/state'",
                         "{'scheme':'digest','id':'ann:");
         ConsoleCaller page = new ConsoleCaller(servers.consolePort(1));
         page.logIn("digest", "ann", "secret");

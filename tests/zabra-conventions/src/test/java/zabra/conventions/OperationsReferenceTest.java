@@ -1,6 +1,7 @@
 package zabra.conventions;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import zabra.admin.operations.Effect;
@@ -8,18 +9,24 @@ import zabra.admin.operations.Operation;
 import zabra.admin.operations.Operations;
 
 final class OperationsReferenceTest {
+    /** Only Zabra's own processes call these operations, so the manual does not promise them. */
+    private static final List<Operation<?, ?>> INTERNAL =
+            List.of(
+                    Operations.NOTE_BACKUP,
+                    Operations.NOTE_STORE,
+                    Operations.NOTE_FLAGS,
+                    Operations.APPLIES_RULES,
+                    Operations.PROVE_LINK);
 
     @Test
-    void theManualListsEveryOperation() throws IOException {
+    void theManualListsEveryOperationForUsers() throws IOException {
         new ReferencePage("administration.md")
                 .expectSection(
                         "operations",
                         ReferencePage.table(
-                                        "path below `/zookeeper/zabra`",
-                                        "report or effect",
-                                        "for",
-                                        "since")
+                                        "path below `/zookeeper/zabra`", "report or effect", "for")
                                 + Operations.all().stream()
+                                        .filter(operation -> !INTERNAL.contains(operation))
                                         .map(OperationsReferenceTest::row)
                                         .collect(Collectors.joining()));
     }
@@ -33,7 +40,6 @@ final class OperationsReferenceTest {
                 (operation.effect() instanceof Effect.Changes ? "**changes:** " : "")
                         + operation.meaning()
                         + (operation.has(Operation.Trait.NEEDS_QUORUM) ? ". Needs a quorum" : ""),
-                operation.right().holder(),
-                operation.since());
+                operation.right().holder());
     }
 }

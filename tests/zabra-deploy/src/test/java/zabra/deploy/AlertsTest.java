@@ -40,8 +40,8 @@ final class AlertsTest {
                 + " ensemble-memory tree-open purge-off tls-off administrator-none disk-unguarded"
                 + " join-open reconfig-off ensemble-down ensemble-members-unknown"
                 + " ensemble-quorum-unknown ensemble-failover-unknown server-unasked"
-                + " server-details-unknown backup-store-unknown backup-unknown"
-                + " ensemble-zone-unknown setting-ignored server-read-crowd";
+                + " server-details-unknown backup-store-unknown ensemble-zone-unknown"
+                + " setting-ignored server-read-crowd";
 
     private static final String PLAIN = "chart/zabra/files/alerts.yaml";
 

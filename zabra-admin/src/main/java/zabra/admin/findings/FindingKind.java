@@ -513,7 +513,7 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.UNKNOWN,
             StopRule.UNKNOWN,
-            "a member has not shown its findings. If it runs ZooKeeper or a release before 0.5.0, a"
+            "a member has not shown its findings. If it runs ZooKeeper, a"
                     + " stop [does not wait for them](status.md#may-a-server-stop)",
             "Run the command with zoo.cfg as the server's user, or ask as an administrator: the"
                 + " super user, or a user in load.administrators. If the servers require a login,"
@@ -534,14 +534,6 @@ public enum FindingKind {
             "a continuous backup has not checked its store lately",
             "Ask again in a minute. If this lasts, read the output of the backup, and compare its"
                     + " release with the server's."),
-    BACKUP_UNKNOWN(
-            "backup-unknown",
-            Scope.STATUS,
-            Severity.UNKNOWN,
-            StopRule.NONE,
-            "a member that may know of a backup was not seen. Since 0.6.0, the status reports only"
-                    + " that member",
-            "Look into the store with zabra backups."),
     ENSEMBLE_ZONE_UNKNOWN(
             "ensemble-zone-unknown",
             Scope.STATUS,
@@ -1061,7 +1053,8 @@ public enum FindingKind {
             Scope.CHECK,
             Severity.WARNING,
             StopRule.NONE,
-            "the ACL of `/` gives all permissions to clients that are no administrators",
+            "a client with all permissions on `/` cannot use the admin server's `snapshot` or"
+                    + " `restore`, because other ACLs give that client less",
             ""),
     DATA_LIMITS(
             "data-limits",

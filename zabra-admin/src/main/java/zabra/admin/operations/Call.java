@@ -66,7 +66,8 @@ public record Call<R extends Record>(Operation<?, R> operation, String arguments
         return failure.kind() == Kind.NOT_FOUND && !operation.has(Trait.MAY_FIND_NOTHING)
                 ? new AdminException(
                         Kind.UNSUPPORTED,
-                        "this needs Zabra " + operation.since() + " or later on that server",
+                        "that server does not have this operation. Update it to this release of"
+                                + " Zabra",
                         failure.getCause())
                 : failure;
     }

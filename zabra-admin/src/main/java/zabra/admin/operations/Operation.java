@@ -6,7 +6,6 @@ import java.util.Set;
  * The declaration of an administrative operation. {@link Operations} has all declarations.
  *
  * @param path below {@code /zookeeper/zabra}, without the arguments
- * @param since the first release that has the operation
  * @param meaning Markdown for the reference
  */
 public record Operation<A, R extends Record>(
@@ -15,7 +14,6 @@ public record Operation<A, R extends Record>(
         Class<R> reply,
         Right right,
         Effect effect,
-        String since,
         String meaning,
         Set<Trait> traits) {
 

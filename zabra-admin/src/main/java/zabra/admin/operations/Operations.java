@@ -29,7 +29,6 @@ public final class Operations {
                     ServerFacts.class,
                     Right.MONITOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "the server's state and findings");
 
     public static final Operation<None, Reports.ServerId> MYID =
@@ -39,7 +38,6 @@ public final class Operations {
                     Reports.ServerId.class,
                     Right.ANYBODY,
                     Effect.LOOKS,
-                    "0.5.0",
                     "the server's id");
 
     public static final Operation<ServerFacts.Backup, None> NOTE_BACKUP =
@@ -49,7 +47,6 @@ public final class Operations {
                     None.class,
                     Right.THIS_MACHINE,
                     new Effect.Notes(),
-                    "0.4.0",
                     "a backup reports its success");
 
     public static final Operation<ServerFacts.Store, None> NOTE_STORE =
@@ -59,7 +56,6 @@ public final class Operations {
                     None.class,
                     Right.THIS_MACHINE,
                     new Effect.Notes(),
-                    "0.5.0",
                     "a backup reports whether a restore would take its store");
 
     public static final Operation<None, Reports.Overview> OVERVIEW =
@@ -69,7 +65,6 @@ public final class Operations {
                     Reports.Overview.class,
                     Right.CLIENT,
                     Effect.LOOKS,
-                    "0.3.0",
                     "the console's charts, timeline and capacity warnings");
 
     public static final Operation<LoadQuery, Reports.Load> LOAD =
@@ -79,7 +74,6 @@ public final class Operations {
                     Reports.Load.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.2.0",
                     "rates per second",
                     Trait.HEAVY);
 
@@ -90,7 +84,6 @@ public final class Operations {
                     Reports.Sizes.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.2.0",
                     "the largest and the most watched subtrees",
                     Trait.HEAVY,
                     Trait.SHOWS_SHARED_STATE);
@@ -102,7 +95,6 @@ public final class Operations {
                     Reports.Events.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.2.0",
                     "slow requests, ended sessions and the timeline");
 
     public static final Operation<None, Reports.Limits> LIMITS =
@@ -112,7 +104,6 @@ public final class Operations {
                     Reports.Limits.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.2.0",
                     "the limits, and their use",
                     Trait.SHOWS_SHARED_STATE);
 
@@ -123,7 +114,6 @@ public final class Operations {
                     Reports.Capacity.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.3.0",
                     "how near the server is to each of its limits",
                     Trait.HEAVY);
 
@@ -134,7 +124,6 @@ public final class Operations {
                     Reports.Znode.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.2.0",
                     "a znode's owner, watchers and queue",
                     Trait.HEAVY,
                     Trait.SHOWS_SHARED_STATE);
@@ -146,7 +135,6 @@ public final class Operations {
                     Reports.ChildPage.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.3.0",
                     "a page of children, if the ACL allows reading them",
                     Trait.HEAVY,
                     Trait.MAY_FIND_NOTHING,
@@ -159,7 +147,6 @@ public final class Operations {
                     Reports.SessionList.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.3.0",
                     "a page of sessions, sorted by id",
                     Trait.HEAVY,
                     Trait.SHOWS_SHARED_STATE);
@@ -171,7 +158,6 @@ public final class Operations {
                     Reports.Session.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.2.0",
                     "one session",
                     Trait.HEAVY,
                     Trait.MAY_FIND_NOTHING,
@@ -184,7 +170,6 @@ public final class Operations {
                     None.class,
                     Right.ADMINISTRATOR,
                     new Effect.Changes("delete"),
-                    "0.2.0",
                     "expires a session",
                     Trait.BY_DELETE,
                     Trait.MAY_FIND_NOTHING,
@@ -197,7 +182,6 @@ public final class Operations {
                     None.class,
                     Right.ADMINISTRATOR,
                     new Effect.Changes("delete"),
-                    "0.2.0",
                     "disconnects a session's client",
                     Trait.BY_DELETE,
                     Trait.MAY_FIND_NOTHING);
@@ -209,7 +193,6 @@ public final class Operations {
                     LeaderMove.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "whether server N could lead now",
                     Trait.NEEDS_QUORUM);
 
@@ -220,7 +203,6 @@ public final class Operations {
                     LeaderMove.class,
                     Right.ADMINISTRATOR,
                     new Effect.Changes("moveLeader"),
-                    "0.4.0",
                     "makes server N the leader",
                     Trait.NEEDS_QUORUM);
 
@@ -231,7 +213,6 @@ public final class Operations {
                     None.class,
                     Right.ANYBODY,
                     Effect.LOOKS,
-                    "0.4.0",
                     "succeeds if the server applies access rules");
 
     public static final Operation<None, AccessReports.State> ACCESS_STATE =
@@ -241,7 +222,6 @@ public final class Operations {
                     AccessReports.State.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "the version of the rules, the trial, and the gaps of the record");
 
     public static final Operation<None, AccessReports.Members> ACCESS_MEMBERS =
@@ -251,7 +231,6 @@ public final class Operations {
                     AccessReports.Members.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "the same for all members");
 
     public static final Operation<None, AccessReports.Texts> ACCESS_RULES =
@@ -261,7 +240,6 @@ public final class Operations {
                     AccessReports.Texts.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "the enforced and the rehearsed rules");
 
     public static final Operation<None, AccessReports.Uses> ACCESS_USES =
@@ -271,7 +249,6 @@ public final class Operations {
                     AccessReports.Uses.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "who has used what");
 
     public static final Operation<None, Refusals.Report> ACCESS_REFUSED =
@@ -281,7 +258,6 @@ public final class Operations {
                     Refusals.Report.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "what the rules have refused");
 
     public static final Operation<None, Refusals.Report> ACCESS_WOULD_REFUSE =
@@ -291,7 +267,6 @@ public final class Operations {
                     Refusals.Report.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "what the rehearsed rules would have refused");
 
     public static final Operation<String, AccessReports.Children> ACCESS_CHILDREN =
@@ -301,7 +276,6 @@ public final class Operations {
                     AccessReports.Children.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.4.0",
                     "children with the sizes of their subtrees");
 
     public static final Operation<None, Diagnostics.Settings> SETTINGS =
@@ -311,7 +285,6 @@ public final class Operations {
                     Diagnostics.Settings.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.5.0",
                     "the present keys and the JVM flags, without secrets");
 
     public static final Operation<None, Diagnostics.Text> METRICS =
@@ -321,7 +294,6 @@ public final class Operations {
                     Diagnostics.Text.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.5.0",
                     "the metrics of `mntr`");
 
     public static final Operation<None, Diagnostics.FileList> FILES =
@@ -331,7 +303,6 @@ public final class Operations {
                     Diagnostics.FileList.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.5.0",
                     "the names, sizes and times of the data files");
 
     public static final Operation<None, Diagnostics.Text> THREADS =
@@ -341,7 +312,6 @@ public final class Operations {
                     Diagnostics.Text.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.5.0",
                     "a thread dump");
 
     public static final Operation<None, Reload> CHECK_RELOAD =
@@ -351,7 +321,6 @@ public final class Operations {
                     Reload.class,
                     Right.ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.5.0",
                     "what a reload would do",
                     Trait.ASKS_MEMBERS);
     public static final Operation<String, Reload> RELOAD =
@@ -361,7 +330,6 @@ public final class Operations {
                     Reload.class,
                     Right.ADMINISTRATOR,
                     new Effect.Changes("reload"),
-                    "0.5.0",
                     "applies the changed files",
                     Trait.ASKS_MEMBERS);
     public static final Operation<Long, Reload.Proof> PROVE_LINK =
@@ -371,7 +339,6 @@ public final class Operations {
                     Reload.Proof.class,
                     Right.RULES_ADMINISTRATOR,
                     Effect.LOOKS,
-                    "0.5.0",
                     "opens a new connection to server N, before that server reloads",
                     Trait.CONNECTS);
 
@@ -382,7 +349,6 @@ public final class Operations {
                     None.class,
                     Right.SERVER_USER,
                     new Effect.Notes(),
-                    "0.8.0",
                     "`zabra check` reports the flags of the next start");
 
     private Operations() {}
@@ -393,12 +359,10 @@ public final class Operations {
             Class<R> reply,
             Right right,
             Effect effect,
-            String since,
             String meaning,
             Trait... traits) {
         Operation<A, R> operation =
-                new Operation<>(
-                        path, arguments, reply, right, effect, since, meaning, Set.of(traits));
+                new Operation<>(path, arguments, reply, right, effect, meaning, Set.of(traits));
         ALL.add(operation);
         return operation;
     }

@@ -3,13 +3,11 @@ package zabra.admin.operations;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import zabra.admin.reports.AccessReports;
-import zabra.protocol.Paths;
 
 /**
- * The paths with which a client asks another member through its own server. Release 0.4.0 has only
- * the first two forms.
+ * The paths with which a client asks another member through its own server. Commands send only
+ * {@link #ANY}. Those of release 0.9.0 also send the other two forms.
  */
 public enum RelayPath {
     /** Every failure is NoNode. */
@@ -36,16 +34,9 @@ public enum RelayPath {
         this.relayed = relayed;
     }
 
-    /** The oldest form that can carry this call. */
-    public static RelayPath of(Call<?> call) {
-        return Stream.of(FACTS, ACCESS)
-                .filter(form -> Paths.isIn(call.path(), form.direct))
-                .findFirst()
-                .orElse(ANY);
-    }
-
-    public String path(long sid, Call<?> call) {
-        return relayed + sid + call.path().substring(direct.length());
+    /** The path that passes a call on to a member. */
+    public static String of(long sid, Call<?> call) {
+        return ANY.relayed + sid + call.path();
     }
 
     /** Empty for a path that names no member. */

@@ -15,8 +15,8 @@ public enum Right {
 
     /**
      * Like {@link #ADMINISTRATOR}, but {@code local.access=false} does not keep out the user of
-     * another member. Release 0.4.0 lets that user manage the access rules of all members. And a
-     * reload needs the proof of every member.
+     * another member. That user manages the access rules of all members, and a reload needs the
+     * proof of every member.
      */
     RULES_ADMINISTRATOR("an administrator, or the user of any member"),
 

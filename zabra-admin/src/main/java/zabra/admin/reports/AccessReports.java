@@ -59,14 +59,14 @@ public interface AccessReports {
      * The report {@code /uses}.
      *
      * @param connected the clients with a session now, and their watches and ephemerals, also if
-     *     the server does not watch; empty from 0.4.0
+     *     the server does not watch
      * @param operators whom the root's ACL admits to the admin server's commands, except
      *     administrators
      */
     record Uses(
             List<UseRecord.Client> clients,
-            Optional<List<UseRecord.Client>> connected,
-            Optional<List<String>> operators) {}
+            List<UseRecord.Client> connected,
+            List<String> operators) {}
 
     /**
      * The report {@code /children}.
@@ -75,7 +75,7 @@ public interface AccessReports {
      */
     record Children(List<Child> children, long more) {}
 
-    /** {@code znodes} counts the child, too. Zabra 0.4.0 sends no details. */
+    /** {@code znodes} counts the child, too. The children of a very wide znode have no details. */
     record Child(String name, long znodes, Optional<Details> details) {}
 
     /** When a znode was created, and the length of its data. */

@@ -46,16 +46,15 @@ public record ServerFacts(
     public static final long STOP_EVIDENCE_MILLIS_MAX = 15_000;
 
     /**
-     * Releases before 0.5.0 tell only the backup.
+     * What a prediction needs. ZooKeeper tells nothing of it.
      *
      * @param backup the last backup of this server's files
      * @param store what that backup has last said about its store
      * @param links only a leader has them
-     * @param followers the servers that a leader has just heard; empty before release 0.6.0
+     * @param followers the servers that a leader has just heard
      * @param logWaitMillis how long the log has been waiting for its disk
      * @param ownLine the value of its own server line; empty for a standalone server
-     * @param connections empty before release 0.7.0
-     * @param provesChanges whether the server proves its changed files; empty before release 0.8.0
+     * @param provesChanges true for each Zabra. Release 0.9.0 reads this field
      */
     public record Evidence(
             Optional<Backup> backup,
@@ -130,8 +129,7 @@ public record ServerFacts(
     /**
      * The ports that take clients in plain text and with TLS.
      *
-     * @param waitingFiles whether the server has new certificate files that it does not use yet;
-     *     empty before release 0.6.0
+     * @param waitingFiles whether the server has new certificate files that it does not use yet
      */
     public record Ports(
             Optional<Integer> plain, Optional<Integer> tls, Optional<Boolean> waitingFiles) {
@@ -146,8 +144,8 @@ public record ServerFacts(
      * @param whyIdle why the server has no quorum; empty if it has one
      * @param writeAgeMillis empty if the server has applied no transaction since its start
      * @param memoryBytes its memory budget
-     * @param ports empty before release 0.5.0
-     * @param time its clock, in milliseconds since 1970; empty before release 0.5.0
+     * @param ports empty for ZooKeeper
+     * @param time its clock, in milliseconds since 1970; empty for ZooKeeper
      */
     public record State(
             String role,
@@ -190,14 +188,9 @@ public record ServerFacts(
         }
     }
 
-    /** Whether the server proves its links and its restart. Releases before 0.5.0 do not. */
+    /** Whether the server proves its links and its restart. ZooKeeper does not. */
     public boolean predicts() {
         return evidence.logWaitMillis.isPresent();
-    }
-
-    /** Whether the server reports unproven changes. Releases before 0.8.0 do not. */
-    public boolean provesChanges() {
-        return evidence.provesChanges.orElse(false);
     }
 
     /** Whether the server has not read its disk or its tree in time. */

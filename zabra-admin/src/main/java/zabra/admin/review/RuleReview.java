@@ -99,20 +99,12 @@ public final class RuleReview {
 
     /** The warnings that hold for any rules. */
     public static List<String> ofServers(AccessSurvey survey) {
-        return Stream.concat(
-                        survey.olderServers().stream()
-                                .map(sid ->
-                                        "Server "
-                                                + sid
-                                                + " runs Zabra 0.4.0, which reports neither quiet"
-                                                + " clients nor the age of znodes. More clients may"
-                                                + " lose access."),
-                        survey.operators().stream()
-                                .map(name ->
-                                        Printable.line(name)
-                                                + " has all permissions on /, but under rules the"
-                                                + " admin server's snapshot and restore need an"
-                                                + " entry in load.administrators."))
+        return survey.operators().stream()
+                .map(name ->
+                        Printable.line(name)
+                                + " has all permissions on /, but under rules the"
+                                + " admin server's snapshot and restore need an"
+                                + " entry in load.administrators.")
                 .toList();
     }
 

@@ -97,7 +97,6 @@ public final class AccessSurvey {
                 .max(
                         Comparator.comparingLong((Member each) -> each.state().zxid())
                                 .thenComparing(each -> !each.state().connected().isEmpty())
-                                .thenComparing(each -> !isOlder(each.server()))
                                 .thenComparingInt(each -> each.state().connected().size()))
                 .orElseThrow();
     }
@@ -177,29 +176,17 @@ public final class AccessSurvey {
         return uses().values().stream().flatMap(each -> each.clients().stream()).toList();
     }
 
-    /** The clients with a session now, except those of the {@link #olderServers}. */
+    /** The clients with a session now. */
     public List<UseRecord.Client> connected() {
-        return uses().values().stream()
-                .flatMap(each -> each.connected().orElse(List.of()).stream())
-                .toList();
+        return uses().values().stream().flatMap(each -> each.connected().stream()).toList();
     }
 
     /** See {@link AccessReports.Uses}. */
     public List<String> operators() {
         return uses().values().stream()
-                .flatMap(each -> each.operators().orElse(List.of()).stream())
+                .flatMap(each -> each.operators().stream())
                 .distinct()
                 .toList();
-    }
-
-    /** The servers that run 0.4.0, which reports neither quiet clients nor details of znodes. */
-    public List<Long> olderServers() {
-        return uses().keySet().stream().filter(this::isOlder).toList();
-    }
-
-    private boolean isOlder(long sid) {
-        AccessReports.Uses report = uses.get(sid);
-        return report != null && report.connected().isEmpty();
     }
 
     private Map<Long, AccessReports.Uses> uses() {

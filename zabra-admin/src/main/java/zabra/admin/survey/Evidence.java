@@ -4,7 +4,7 @@ package zabra.admin.survey;
 public enum Evidence {
     TOLD,
 
-    /** The server runs ZooKeeper, or a release before 0.5.0. A stop excuses only this case. */
+    /** The server runs ZooKeeper. A stop excuses only this case. */
     CANNOT_TELL,
 
     /** The server does not tell its facts to this caller. */

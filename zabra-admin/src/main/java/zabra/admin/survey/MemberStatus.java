@@ -36,9 +36,6 @@ public record MemberStatus(
 
     private static final String ZABRA = "-zabra-";
 
-    /** The revisions of the releases before 0.4.0. */
-    private static final String RELEASES_WITHOUT_FACTS = "c3034e4|80b47c2|18408dc|f83ddda";
-
     /** A server's connections and received packets, at a time of our monotonic clock. */
     public record Counters(int connections, long requests, long millis) {
         public static final Counters UNKNOWN = new Counters(-1, -1, -1);
@@ -180,8 +177,7 @@ public record MemberStatus(
 
     /** Whether a server of this {@link #version} answers the question for its facts. */
     public static boolean hasFacts(String version) {
-        return version.startsWith("Zabra")
-                && !version.matches("Zabra (" + RELEASES_WITHOUT_FACTS + ")");
+        return version.startsWith("Zabra");
     }
 
     /** The zones by server id, of the servers that name one. */

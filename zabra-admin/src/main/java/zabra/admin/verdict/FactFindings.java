@@ -17,7 +17,6 @@ import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
-import zabra.admin.survey.Evidence;
 import zabra.admin.survey.MemberStatus;
 import zabra.consensus.quorum.Membership;
 
@@ -244,12 +243,6 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         }
         if (!complete || server.mode() == MemberStatus.Mode.SEARCHING) {
             found.removeIf(one -> one.is(FindingKind.RESTART_UNKNOWN));
-        } else if (server.evidence() == Evidence.CANNOT_TELL) {
-            found.add(
-                    FindingKind.RESTART_UNKNOWN.found(
-                            "Its release does not check whether it would restart, or survive a"
-                                    + " failover.",
-                            "Update the server."));
         }
         if (!complete
                 && server.hasAnswered()
@@ -278,10 +271,8 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
             case CANNOT_TELL ->
                     kind.found(
                             text + " So only its role counts for a stop.",
-                            (server.isZooKeeper()
-                                            ? "ZooKeeper does"
-                                            : "ZooKeeper and releases before 0.4.0 do")
-                                    + " not tell them. Run zabra check zoo.cfg on its machine.");
+                            "ZooKeeper does not tell them. Run zabra check zoo.cfg on its"
+                                    + " machine.");
             case TOLD, LATE ->
                     kind.found(
                             text,

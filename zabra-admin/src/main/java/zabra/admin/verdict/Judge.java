@@ -66,20 +66,12 @@ public final class Judge {
         return quorum;
     }
 
-    /** The servers that cannot tell all their facts. Releases before 0.7.0 lack the connections. */
+    /** The servers that cannot tell their facts. */
     public List<Long> excused() {
         return servers().stream()
-                .filter(one ->
-                        !one.evidence().isMissing()
-                                && (one.connections().isEmpty() || hasUnprovedChanges(one)))
+                .filter(one -> one.evidence() == Evidence.CANNOT_TELL)
                 .map(MemberStatus::sid)
                 .toList();
-    }
-
-    private static boolean hasUnprovedChanges(MemberStatus server) {
-        return server.facts()
-                .filter(told -> told.hasFound(FindingKind.RESTART_DIFFERS) && !told.provesChanges())
-                .isPresent();
     }
 
     /**
@@ -163,7 +155,7 @@ public final class Judge {
                 };
     }
 
-    /** ZooKeeper and older releases prove nothing, which must not prevent their replacement. */
+    /** ZooKeeper proves nothing, which must not prevent its replacement. */
     private boolean isExcused(Finding found) {
         return (found.is(FindingKind.SERVER_DETAILS_UNKNOWN)
                         || found.is(FindingKind.RESTART_UNKNOWN))

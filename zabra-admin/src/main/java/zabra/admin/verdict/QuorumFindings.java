@@ -84,7 +84,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
 
     /**
      * Whether one more server may fail. A server that hides its facts counts by its role, because
-     * scripts of release 0.6.0 ask this with an ordinary login.
+     * scripts ask this with an ordinary login.
      */
     boolean survivesOneFailure() {
         boolean hidden =

@@ -41,7 +41,7 @@ final class ArgumentsTest {
     private static <A> void assertSurvives(Operation<A, ?> operation, A values)
             throws AdminException {
         Call<?> sent = operation.with(values);
-        RelayPath.Target target = RelayPath.parse(RelayPath.of(sent).path(258, sent)).orElseThrow();
+        RelayPath.Target target = RelayPath.parse(RelayPath.of(258, sent)).orElseThrow();
         Call<?> received = Call.parse(sent.isDelete(), target.path());
         assertThat(target.sid()).isEqualTo(258);
         assertThat(RelayPath.parse(sent.path())).isEmpty();

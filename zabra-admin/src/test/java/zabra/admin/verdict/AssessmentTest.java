@@ -59,7 +59,6 @@ final class AssessmentTest {
     private long linkAgeMillis;
     private long writeAgeMillis = 1_000;
 
-    /** Empty for a leader of release 0.5.0. */
     private Optional<List<Long>> heard = Optional.empty();
 
     /** The election ports that fail, such as {@code 2>3}. */
@@ -443,15 +442,11 @@ final class AssessmentTest {
     }
 
     @Test
-    void oldEvidenceAndOldReleasesProveNothing() {
+    void oldEvidenceProvesNothing() {
         linkAgeMillis = 60_001;
         all(one -> one.store = Optional.of(new ServerFacts.Store(true, 60_001)));
         assertThat(ids(false))
                 .containsExactlyInAnyOrder("ensemble-failover-unknown", "backup-store-unknown");
-        linkAgeMillis = 0;
-        server(2).logWaitMillis = Optional.empty();
-        assertThat(ids(false)).containsExactly("restart-unknown");
-        assertThat(ids(true)).doesNotContain("ensemble-tolerance");
     }
 
     @Test
@@ -533,7 +528,8 @@ final class AssessmentTest {
     @Test
     void aYesNamesTheServersThatItExcuses() {
         assertThat(assess().servers()).allMatch(one -> one.stop().excused().isEmpty());
-        server(3).connections = Optional.of(new ServerFacts.Connections(1, 1, 1, List.of(1)));
+        // ZooKeeper tells no evidence.
+        server(3).logWaitMillis = Optional.empty();
         assertThat(assess().servers())
                 .allMatch(one -> one.stop().excused().equals(Optional.of(List.of(3L))));
     }

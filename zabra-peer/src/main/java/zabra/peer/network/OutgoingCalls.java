@@ -17,8 +17,7 @@ final class OutgoingCalls {
     /** A server that does not know calls logs each one, so it is not asked for this long. */
     static final int PAUSE_MILLIS = 15_000;
 
-    private static final String REFUSES =
-            "it closed the connection. It may be ZooKeeper or an older Zabra";
+    private static final String REFUSES = "it closed the connection. It may be ZooKeeper";
 
     private final Loop loop;
     private final Dialer dialer;

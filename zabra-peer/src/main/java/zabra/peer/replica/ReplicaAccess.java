@@ -46,7 +46,7 @@ final class ReplicaAccess {
         }
         request.body().readBy(body);
         classified.read(request.op());
-        // ZooKeeper and older releases forward anybody's change of the rules, also the first one.
+        // ZooKeeper forwards anybody's change of the rules, also the first one.
         boolean changesRules = request.op().writesZnodes() && classified.partsIn(STORED) > 0;
         boolean allowed =
                 changesRules

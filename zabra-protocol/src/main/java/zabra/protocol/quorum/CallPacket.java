@@ -5,8 +5,8 @@ import zabra.protocol.JuteWriter;
 
 /**
  * A call of one member to another, or its reply. It has the form of a quorum packet with a type of
- * its own, so ZooKeeper and older releases close the connection. Calls never share a connection
- * with the messages of Zab.
+ * its own, so ZooKeeper closes the connection. Calls never share a connection with the messages of
+ * Zab.
  *
  * @param sender the number of a server that probes the port. Release 0.5.0 neither sends nor reads
  *     it

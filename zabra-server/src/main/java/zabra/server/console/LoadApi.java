@@ -42,7 +42,7 @@ record LoadApi(Dispatcher dispatcher, ServerStatus status) {
             @Inline EnsembleLoad.Capacity capacity,
             List<Answer.Located<Samples>> charts) {}
 
-    /** The chart of one server. An older release sends no samples. */
+    /** The chart of one server. */
     private record Samples(List<Map<String, Number>> samples) {}
 
     private record VersionedLimits(@Inline EnsembleLoad.Limits limits, int version) {}

@@ -107,7 +107,7 @@ public final class AccessAdmin {
                                 + sid
                                 + " would ignore the rules, or its quorum port cannot be reached ("
                                 + member.silence()
-                                + "). Every member must run Zabra 0.4.0 or later. Nothing was"
+                                + "). Every member must run Zabra. Nothing was"
                                 + " changed");
             }
             if (!member.hasAnswered() && !down.contains(sid)) {
@@ -117,7 +117,7 @@ public final class AccessAdmin {
                                 + " does not answer ("
                                 + member.silence()
                                 + "), so it may ignore the rules. Start it. If it is down and runs"
-                                + " Zabra 0.4.0 or later, add --without "
+                                + " Zabra, add --without "
                                 + sid
                                 + ". Nothing was changed");
             }

@@ -155,7 +155,7 @@ final class UseTree<U> {
                 || !having(here, EPHEMERAL).isEmpty();
     }
 
-    /** Zabra 0.4.0 does not say which znodes are ephemeral. */
+    /** Servers do not say which children of a very wide znode are ephemeral. */
     boolean mayBeEphemeral() {
         return isEphemeral()
                 || znode.filter(each -> each.details().isEmpty() && each.znodes() == 1).isPresent();

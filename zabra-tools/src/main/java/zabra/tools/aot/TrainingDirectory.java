@@ -100,7 +100,7 @@ final class TrainingDirectory implements Closeable {
                 }
             }
         } catch (NoSuchFileException ignored) {
-            // The other training is just beginning or ending, or an older release runs it.
+            // The other training is just beginning or ending.
         } catch (IOException | UncheckedIOException e) {
             System.err.println("zabra: " + other + " could not be deleted: " + e.getMessage());
         }

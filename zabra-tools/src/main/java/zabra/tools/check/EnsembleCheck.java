@@ -126,12 +126,12 @@ final class EnsembleCheck {
         return ids;
     }
 
-    /** Whether the server of the checked file serves, proves its changes, and has this finding. */
+    /** Whether the server of the checked file serves, and has this finding. */
     private boolean ownHasFound(Judge judge, FindingKind kind) {
         return ownServers(judge)
                 .filter(one -> one.mode() != MemberStatus.Mode.SEARCHING)
                 .flatMap(one -> one.facts().stream())
-                .anyMatch(facts -> facts.provesChanges() && facts.hasFound(kind));
+                .anyMatch(facts -> facts.hasFound(kind));
     }
 
     /** The answer of the checked file's server. */

@@ -36,7 +36,6 @@ record StopCheck(
                     FindingKind.BACKUP_NONE,
                     FindingKind.BACKUP_OLD,
                     FindingKind.BACKUP_STORE_UNKNOWN,
-                    FindingKind.BACKUP_UNKNOWN,
                     FindingKind.BACKUP_UNRESTORABLE,
                     FindingKind.DISK_UNGUARDED,
                     FindingKind.ENSEMBLE_ZONE_UNKNOWN,

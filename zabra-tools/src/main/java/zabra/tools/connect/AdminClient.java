@@ -17,7 +17,6 @@ import zabra.admin.operations.AdminException;
 import zabra.admin.operations.AdminException.Kind;
 import zabra.admin.operations.Call;
 import zabra.admin.operations.Operation;
-import zabra.admin.operations.Operations;
 import zabra.admin.survey.MemberStatus;
 import zabra.admin.survey.ReportSource;
 import zabra.admin.survey.Route;
@@ -193,12 +192,12 @@ public final class AdminClient implements ReportSource, AutoCloseable {
         }
     }
 
-    /** False for the user of a local server that answers calls. */
+    /** False for the user of a local server. Fails if that server does not answer. */
     public boolean looksInSession() throws AdminException {
         if (local.isPresent()) {
             local.get().greet();
         }
-        return local.map(LocalRoute::needsSession).orElse(true);
+        return local.isEmpty();
     }
 
     @Override
@@ -257,11 +256,6 @@ public final class AdminClient implements ReportSource, AutoCloseable {
                 working.put(sid, route);
                 return reply;
             } catch (AdminException e) {
-                if (e.kind() == Kind.INVALID
-                        && call.operation().equals(Operations.ACCESS_CHILDREN)) {
-                    // A server of release 0.4.0 cannot relay this call, but it has the same tree.
-                    return callAnywhere(call);
-                }
                 if (e.kind() == Kind.NOT_FOUND
                         || e.kind() == Kind.INVALID
                         || !(call.onlyLooks() || e.isRefusal())) {
@@ -291,10 +285,8 @@ public final class AdminClient implements ReportSource, AutoCloseable {
         }
         Set<Route> routes = new LinkedHashSet<>();
         Optional.ofNullable(working.get(sid)).ifPresent(routes::add);
-        Optional<LocalRoute> own = local.filter(LocalRoute::hasAnswered);
-        own.ifPresent(routes::add);
-        boolean mayLogIn = endpoints.mayLogIn() || own.filter(LocalRoute::needsSession).isPresent();
-        if (mayLogIn
+        local.filter(LocalRoute::hasAnswered).ifPresent(routes::add);
+        if (endpoints.mayLogIn()
                 && (hasSession
                         || (server.isReachable()
                                 && server.mode() != MemberStatus.Mode.SEARCHING))) {

@@ -59,7 +59,9 @@ public record Connector(
     }
 
     private ClientBuilder builder(ConnectString servers, Duration sessionTimeout) {
-        ClientBuilder builder = ZabraClient.to(servers).timeout(sessionTimeout).sockets(sockets);
+        // ZooKeeper's shell takes a timeout of 0, and the server raises it to its minimum.
+        Duration asked = sessionTimeout.isPositive() ? sessionTimeout : Duration.ofMillis(1);
+        ClientBuilder builder = ZabraClient.to(servers).sessionTimeout(asked).sockets(sockets);
         login.ifPresent(builder::loginIfOffered);
         return builder;
     }

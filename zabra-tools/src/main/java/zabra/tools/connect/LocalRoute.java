@@ -8,16 +8,12 @@ import zabra.admin.operations.Call;
 import zabra.admin.operations.Envelope;
 import zabra.admin.operations.LocalRequest;
 import zabra.admin.operations.Operations;
-import zabra.admin.operations.RelayPath;
 import zabra.admin.reports.Reports;
 import zabra.admin.survey.Route;
 import zabra.json.JsonRecords;
 import zabra.network.client.LocalSocket;
 
-/**
- * Runs operations through the server on this machine. Only a release before 0.5.0 needs a session
- * for that. Thread-safe.
- */
+/** Runs operations through the server on this machine. Thread-safe. */
 final class LocalRoute implements Route, AutoCloseable {
 
     /** The socket takes a limited number of connections, also from other commands. */
@@ -26,34 +22,23 @@ final class LocalRoute implements Route, AutoCloseable {
     private final LocalTarget target;
     private final ServerSession session;
     private volatile OptionalLong ownId = OptionalLong.empty();
-    private volatile boolean needsSession;
 
     LocalRoute(LocalTarget target, int connectMillis) {
         this.target = target;
         session = new ServerSession(LocalTarget.ADDRESS, target.connector(), connectMillis);
     }
 
-    /** Finds out whether the server needs a session. Fails if the server does not answer. */
+    /** Learns the id of the server. Fails if the server does not answer. */
     void greet() throws AdminException {
-        if (ownId.isPresent() || needsSession) {
-            return;
+        if (ownId.isEmpty()) {
+            Call<Reports.ServerId> call = Operations.MYID.call();
+            ownId = OptionalLong.of(send(Optional.empty(), call, call.timeoutMillis()).id());
         }
-        Call<Reports.ServerId> call = Operations.MYID.call();
-        Optional<Envelope> reply = send(Optional.empty(), call, call.timeoutMillis());
-        needsSession = reply.isEmpty();
-        if (reply.isPresent()) {
-            ownId = OptionalLong.of(reply.get().open(call).id());
-        }
-    }
-
-    /** Known after {@link #greet}. */
-    boolean needsSession() {
-        return needsSession;
     }
 
     /** Whether the server has answered {@link #greet}. */
     boolean hasAnswered() {
-        return needsSession || ownId.isPresent();
+        return ownId.isPresent();
     }
 
     boolean isOwn(long sid) {
@@ -67,32 +52,16 @@ final class LocalRoute implements Route, AutoCloseable {
     /** Runs an operation on the local server itself. */
     <R extends Record> R call(Call<R> call) throws AdminException {
         greet();
-        return needsSession ? session.call(call) : call(ownId.getAsLong(), call);
+        return call(ownId.getAsLong(), call);
     }
 
     @Override
     public <R extends Record> R call(long sid, Call<R> call) throws AdminException {
         greet();
-        if (!needsSession) {
-            return send(Optional.of(sid), call, call.timeoutMillis() + ServerSession.RELAY_MILLIS)
-                    .orElseThrow(() ->
-                            AdminException.noAnswer("the local server has closed the connection"))
-                    .open(call);
-        }
-        if (session.isWith(sid)) {
-            return session.call(call);
-        }
-        if (RelayPath.of(call) == RelayPath.ANY) {
-            throw new AdminException(
-                    AdminException.Kind.UNSUPPORTED,
-                    "local access ends at the local server before release 0.5.0. Run the command on"
-                            + " that machine, too, or add the login of an administrator");
-        }
-        return session.relay(sid, call);
+        return send(Optional.of(sid), call, call.timeoutMillis() + ServerSession.RELAY_MILLIS);
     }
 
-    /** Empty if the server hangs up. */
-    private Optional<Envelope> send(Optional<Long> sid, Call<?> call, int timeoutMillis)
+    private <R extends Record> R send(Optional<Long> sid, Call<R> call, int timeoutMillis)
             throws AdminException {
         String line =
                 LocalSocket.CALL
@@ -101,7 +70,10 @@ final class LocalRoute implements Route, AutoCloseable {
         connections.acquireUninterruptibly();
         try {
             String reply = target.exchange(line, timeoutMillis);
-            return reply.isEmpty() ? Optional.empty() : Optional.of(Envelope.parse(reply));
+            if (reply.isEmpty()) {
+                throw AdminException.noAnswer("the local server has closed the connection");
+            }
+            return Envelope.parse(reply).open(call);
         } finally {
             connections.release();
         }

@@ -118,7 +118,7 @@ public final class LocalTarget {
                         "the server of "
                                 + dirs.data()
                                 + " offers no local access here. It may still be starting, have"
-                                + " local.access=false, be an older release, or run as another user"
+                                + " local.access=false, or run as another user"
                                 + " or in another container. If its socket was just deleted, try"
                                 + " again. Otherwise see its log, or use --server with a login")
                 : problems.getFirst();
@@ -160,12 +160,9 @@ public final class LocalTarget {
      */
     public void noteFlags(NextFlags flags) {
         try (LocalRoute route = new LocalRoute(this, Call.LOOK_MILLIS)) {
-            route.greet();
-            if (!route.needsSession()) {
-                var _ = route.call(Operations.NOTE_FLAGS.with(flags));
-            }
+            var _ = route.call(Operations.NOTE_FLAGS.with(flags));
         } catch (AdminException e) {
-            // Releases before 0.8.0 lack the operation.
+            // The status stays unknown, and says what to do.
         }
     }
 

@@ -80,10 +80,7 @@ final class MemberSearch {
 
     private static Optional<ServerFacts> ownFacts(LocalRoute route) {
         try {
-            route.greet();
-            return route.needsSession()
-                    ? Optional.empty()
-                    : Optional.of(route.call(Operations.FACTS.call()));
+            return Optional.of(route.call(Operations.FACTS.call()));
         } catch (AdminException e) {
             return Optional.empty();
         }

@@ -3,12 +3,10 @@ package zabra.tools.connect;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Path;
-import zabra.network.client.ListeningProcess;
 import zabra.network.client.LocalSocket;
 import zabra.network.client.SocketFile;
 import zabra.server.config.DataDirs;
 import zabra.server.serving.ports.LocalAccess;
-import zabra.storage.DirectoryLock;
 
 /**
  * Proves that a socket belongs to the server of one data directory. The socket's name proves
@@ -54,30 +52,13 @@ final class ProvenSocket {
 
     private boolean isOfDirectory(SocketFile file) throws IOException {
         String answer = UnixSocket.exchange(() -> file, LocalSocket.WHOSE + "\n", timeoutMillis);
-        if (answer.startsWith(LocalSocket.WHOSE)) {
-            return answer.equals(LocalSocket.WHOSE + LocalAccess.identity(dirs));
-        }
-        // Every release answers this word, even if the word is not allowed.
-        if (answer.isEmpty() && UnixSocket.exchange(() -> file, "ruok", timeoutMillis).isEmpty()) {
+        if (answer.isEmpty()) {
             throw new IOException(
                     "the server refuses the connection at "
                             + path
                             + ", and its log says why. Run this as its user, in its container");
         }
-        return hasLock(file);
-    }
-
-    /**
-     * Whether the listening process has locked the directory. Releases before 0.9.0 need this
-     * proof, because they do not tell their directory. True outside Linux, which alone has
-     * containers.
-     */
-    private boolean hasLock(SocketFile file) throws IOException {
-        if (!System.getProperty("os.name").equals("Linux")) {
-            return true;
-        }
-        var holder = DirectoryLock.holder(dirs.snapshotFiles());
-        return holder.isPresent() && holder.equals(ListeningProcess.at(file.path()));
+        return answer.equals(LocalSocket.WHOSE + LocalAccess.identity(dirs));
     }
 
     @Override

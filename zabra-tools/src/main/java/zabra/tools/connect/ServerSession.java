@@ -125,15 +125,10 @@ final class ServerSession implements AutoCloseable {
 
     /** Lets the server of this session pass on an operation. */
     <R extends Record> R relay(long sid, Call<R> call) throws AdminException {
-        RelayPath form = RelayPath.of(call);
-        Object json = send(call, form.path(sid, call), call.timeoutMillis() + RELAY_MILLIS);
-        if (json instanceof Map<?, ?> fields
-                && fields.get(RelayPath.FAILURE) instanceof String why) {
-            throw new AdminException(Kind.FAILED, why);
-        }
-        return form == RelayPath.ANY && !call.isDelete()
-                ? JsonRecords.read(Envelope.class, json).open(call)
-                : call.read(json);
+        Object json = send(call, RelayPath.of(sid, call), call.timeoutMillis() + RELAY_MILLIS);
+        return call.isDelete()
+                ? call.read(json)
+                : JsonRecords.read(Envelope.class, json).open(call);
     }
 
     private Object send(Call<?> call, String path, int timeoutMillis) throws AdminException {

@@ -81,7 +81,7 @@ final class WordProbe {
         return connected ? Obstacle.HANGS_UP : Obstacle.UNREACHABLE;
     }
 
-    /** Other products and older releases hang up. */
+    /** Other products hang up. */
     private void askFacts() {
         try {
             String text = text(OwnWord.SAFE.text());

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.admin.reports.ServerFacts;
 import zabra.admin.verdict.Assessment;
 import zabra.client.ConnectString;
+import zabra.json.JsonRecords;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Endpoints;
@@ -33,11 +36,12 @@ import zabra.tools.status.StatusText;
 class EnsembleCheckTest {
     private static final String OLD = "3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c";
     private static final String NEW = "3.9.5-293c895a8d966a3ecb92872be4a1daf87d725da2";
-    private static final String ZABRA = "3.9.5-zabra-f83ddda";
+    private static final String ZABRA = "3.9.5-zabra-81032c2";
 
     private final Map<Integer, WordServer> servers = new TreeMap<>();
     private final StringWriter out = new StringWriter();
     private String json = "";
+    private String lines = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2";
 
     @BeforeEach
     void threeServers() throws IOException {
@@ -103,10 +107,54 @@ class EnsembleCheckTest {
 
     private void migrate(int... sids) {
         for (int sid : sids) {
-            servers.get(sid)
-                    .is(sid, ZABRA, sid == 2 ? "leader" : "follower", 0x100000005L)
-                    .says("safe", "");
+            runZabra(sid, sid == 2 ? "leader" : "follower");
         }
+    }
+
+    /** The server tells facts without a fault. */
+    private WordServer runZabra(int sid, String role) {
+        List<ServerFacts.Link> links = new ArrayList<>();
+        for (long from = 1; from <= 3 && role.equals("leader"); from++) {
+            for (long to = 1; to <= 3; to++) {
+                if (from != to) {
+                    links.add(new ServerFacts.Link(from, to, true, "", 0));
+                    links.add(new ServerFacts.Link(from, to, false, "", 0));
+                }
+            }
+        }
+        ServerFacts facts =
+                new ServerFacts(
+                        sid,
+                        ZABRA,
+                        "",
+                        new ServerFacts.State(
+                                role,
+                                0x100000005L,
+                                0,
+                                0,
+                                "",
+                                Optional.of(0L),
+                                1,
+                                1,
+                                Optional.empty(),
+                                Optional.empty()),
+                        role.equals("standalone") ? "" : lines,
+                        List.of(),
+                        new ServerFacts.Evidence(
+                                Optional.empty(),
+                                Optional.empty(),
+                                links,
+                                Optional.of(List.of(1L, 3L)).filter(_ -> role.equals("leader")),
+                                Optional.of(0L),
+                                "",
+                                Optional.of(ServerFacts.Connections.of(Map.of(), 1000, 60)),
+                                Optional.of(true)),
+                        List.of(),
+                        true,
+                        List.of());
+        return servers.get(sid)
+                .is(sid, ZABRA, role, 0x100000005L)
+                .says("safe", JsonRecords.write(facts).toString());
     }
 
     @ParameterizedTest
@@ -142,9 +190,7 @@ class EnsembleCheckTest {
         assertThat(check()).isZero();
         assertThat(json)
                 .contains("migration-done", "All 3 servers run Zabra, so the migration is done.");
-        assertThat(out.toString())
-                .contains("only its role counts")
-                .endsWith("No blocking problems.\n");
+        assertThat(out.toString()).endsWith("No blocking problems.\n");
     }
 
     @Test
@@ -156,8 +202,8 @@ class EnsembleCheckTest {
 
     @Test
     void aMigrationIsNotDoneWhileAnObserverIsDown() throws IOException {
+        lines += "\nserver.4=d:1:2:observer";
         migrate(1, 2, 3);
-        String lines = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer";
         servers.forEach((sid, server) ->
                 server.says("conf", "serverId=" + sid + "\nmembership: \n" + lines));
         servers.put(4, new WordServer());
@@ -169,8 +215,7 @@ class EnsembleCheckTest {
 
     @Test
     void aTrialOnACopyIsNoMigration() throws IOException {
-        assertThat(check(servers.get(1).is(1, ZABRA, "standalone", 5).says("safe", "").address()))
-                .isZero();
+        assertThat(check(runZabra(1, "standalone").address())).isZero();
         assertThat(out.toString()).doesNotContain("the migration");
     }
 

@@ -5,12 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,12 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.network.client.SocketFile;
 import zabra.server.serving.ports.LocalAccess;
-import zabra.storage.DirectoryLock;
 import zabra.tools.data.DataLocation;
 
 /** Containers that share /tmp, and have the same path for their volumes, want one socket's name. */
@@ -132,57 +123,5 @@ final class LocalTargetTest {
             assertThat(find().ask("conf")).contains("dataDir=" + data);
         }
         assertThat(shared).doesNotExist();
-    }
-
-    /** Answers as a release that does not know the question for its directory. */
-    private static void answerWithoutDirectory(ServerSocketChannel listening) {
-        while (listening.isOpen()) {
-            try (SocketChannel client = listening.accept()) {
-                client.read(ByteBuffer.allocate(100));
-                client.write(StandardCharsets.UTF_8.encode("{\"error\":\"BADARGUMENTS\"}"));
-            } catch (IOException e) {
-                // The client has hung up, or the test has ended.
-            }
-        }
-    }
-
-    @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux tells which process listens")
-    void aReleasedServerMustBeTheProcessThatHasLockedTheDirectory() throws Exception {
-        Path version = Files.createDirectory(data.resolve("version-2"));
-        try (ServerSocketChannel released = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            released.bind(UnixDomainSocketAddress.of(shared));
-            Thread.ofVirtual().start(() -> answerWithoutDirectory(released));
-            try (DirectoryLock _ = DirectoryLock.take(version)) {
-                assertThat(find().dataDir()).isEqualTo(data);
-            }
-            assertThatThrownBy(this::find).hasMessageContaining("no Zabra server");
-
-            Process holder =
-                    new ProcessBuilder(
-                                    Path.of(System.getProperty("java.home"), "bin", "java")
-                                            .toString(),
-                                    "-cp",
-                                    System.getProperty("java.class.path"),
-                                    Holder.class.getName(),
-                                    version.toString())
-                            .start();
-            try {
-                assertThat(holder.getInputStream().read()).isEqualTo('\n');
-                assertThatThrownBy(this::find).hasMessageContaining("belongs to another server");
-            } finally {
-                holder.destroyForcibly().waitFor();
-            }
-        }
-    }
-
-    /** Locks a directory until its input ends. */
-    static final class Holder {
-        public static void main(String[] args) throws IOException {
-            try (DirectoryLock _ = DirectoryLock.take(Path.of(args[0]))) {
-                System.out.println();
-                System.in.readAllBytes();
-            }
-        }
     }
 }

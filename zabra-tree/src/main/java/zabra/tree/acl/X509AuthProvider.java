@@ -68,12 +68,8 @@ public final class X509AuthProvider implements AuthProvider {
         if (!identity.scheme().equals(SCHEME)) {
             return false;
         }
-        int subject = all.indexOf(identity);
-        for (int i = 0; i < all.size(); i++) {
-            Id other = all.get(i);
-            // Release 0.4.0 forwards the subject first.
-            if (other.scheme().equals(SanAuthProvider.SCHEME)
-                    && (i < subject || other.id().startsWith(SPIFFE))) {
+        for (Id earlier : all.subList(0, Math.max(0, all.indexOf(identity)))) {
+            if (earlier.scheme().equals(SanAuthProvider.SCHEME)) {
                 return true;
             }
         }

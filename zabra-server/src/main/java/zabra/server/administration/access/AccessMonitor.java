@@ -98,8 +98,7 @@ public final class AccessMonitor implements AutoCloseable {
 
     public AccessReports.Uses uses() {
         UseRecord connected = recordConnections();
-        return new AccessReports.Uses(
-                keeper.clients(), Optional.of(connected.clients()), Optional.of(operators()));
+        return new AccessReports.Uses(keeper.clients(), connected.clients(), operators());
     }
 
     private List<String> operators() {

@@ -116,8 +116,8 @@ final class MemberCheck {
             if (own.failures % RETRIES_PER_LINE == FAILURES_MIN) {
                 LOG.error(
                         "Server {} serves clients, but does not confirm that it applies the access"
-                            + " rules: {}. If it is ZooKeeper or an older Zabra, its clients get"
-                            + " around the rules. Update it or stop it. See docs/access.md",
+                                + " rules: {}. If it is ZooKeeper, its clients get"
+                                + " around the rules. Update it or stop it. See docs/access.md",
                         link.sid(),
                         Printable.line(String.valueOf(e.getMessage())));
             }

@@ -5,14 +5,13 @@ import java.util.Optional;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Call;
 import zabra.admin.operations.Operations;
-import zabra.admin.operations.RelayPath;
 import zabra.admin.reports.AccessReports;
 import zabra.json.JsonRecords;
 import zabra.protocol.Id;
 
 /**
- * The JSON with which a member passes on a user's call. Released members have three services for
- * that, and only {@link #REPORTS} has all fields.
+ * The JSON with which a member passes on a user's call. Only the service {@link #REPORTS} needs all
+ * fields.
  *
  * @param session in hexadecimal
  */
@@ -29,20 +28,15 @@ public record MemberCall(
     /** The asking member decides who sees the facts. */
     static final String FACTS = "facts";
 
-    /** Its paths are relative to {@link AccessReports#PATH}. */
+    /** Release 0.9.0 sends this service. Its paths are relative to {@link AccessReports#PATH}. */
     static final String ACCESS = "access rules";
 
     static MemberCall of(Caller caller, Call<?> call) {
-        String service =
-                switch (RelayPath.of(call)) {
-                    case FACTS -> FACTS;
-                    case ACCESS -> ACCESS;
-                    case ANY -> REPORTS;
-                };
+        String service = call.operation().equals(Operations.FACTS) ? FACTS : REPORTS;
         return new MemberCall(
                 service,
                 Optional.of(call.isDelete()),
-                call.path().substring(service.equals(ACCESS) ? AccessReports.PATH.length() : 0),
+                call.path(),
                 Long.toHexString(caller.sessionId()),
                 caller.host(),
                 service.equals(FACTS) ? List.of() : caller.identities());

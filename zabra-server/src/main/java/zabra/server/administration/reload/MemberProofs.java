@@ -157,7 +157,7 @@ public final class MemberProofs {
                                             + ": "
                                             + result.problem()
                                             + ". If the new settings are right, check that the"
-                                            + " other server is up, runs Zabra 0.5.0 or later, and"
+                                            + " other server is up, runs Zabra, and"
                                             + " has taken the step before.");
                         }
                     });

@@ -123,9 +123,6 @@ public final class OwnFacts {
         Map<String, Boolean> open = new TreeMap<>();
         Stream.of(FindingKind.RESTART_FAILS.id(), FindingKind.SERVER_DISK_FAILS.id())
                 .forEach(id -> open.put(id, found.contains(id)));
-        // These findings predict no failure. Their series stay for the dashboards of release 0.5.0.
-        Stream.of(FindingKind.RESTART_DIFFERS.id(), FindingKind.RESTART_UNKNOWN.id())
-                .forEach(id -> open.put(id, false));
         open.put(
                 FindingKind.ENSEMBLE_LINK.id(),
                 forecast.links().stream().anyMatch(ServerFacts.Link::fails));
