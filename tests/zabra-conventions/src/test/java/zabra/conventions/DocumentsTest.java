@@ -42,24 +42,28 @@ final class DocumentsTest {
                     "repo1." + "maven.org",
                     "registry-1." + "docker.io");
 
-    /** The pages and headings that releases name, without ".md". Their links must keep working. */
+    /**
+     * The pages and headings that the last release names, without ".md". Their links must keep
+     * working.
+     */
     private static final String RELEASED =
             """
-            README access access#clients-with-a-digest-login access#older-servers
-            access#pods-and-proxies-need-logins adoption backup benchmarks chart chart-values
-            checklist clickhouse client commands configuration console decisions/README divergence
-            divergence#what-monitors-notice embedding failover findings formats images install
-            internals/bounds internals/recovery-rules internals/releasing internals/scenarios
-            internals/simulation internals/storage internals/zab kubernetes limits load
-            load#administrators logins#users-with-passwords machine#the-aot-cache members
-            members#without-reconfiguration metrics migration migration#out-of-hbase-nifi-or-solr
-            monitoring operations operations#a-lost-log operations#damaged-files
-            operations#restart-all-servers operations#saved-copies recovery recovery#a-lost-log
-            recovery#a-server-was-left-out recovery#access-rules recovery#damaged-files
-            recovery#go-back recovery#saved-copies recovery#the-quorum-is-lost-for-good reload
-            reload#users-and-passwords rights rights#administrators s3 security
-            security#replace-the-authority security#who-may-do-what semantics shell status
-            status#who-may-ask testing upgrading zab
+            README access access#certificates-without-a-subject access#clients-with-a-digest-login
+            access#older-servers access#pods-and-proxies-need-logins adoption backup benchmarks
+            chart chart-values clickhouse client commands configuration console decisions/README
+            divergence divergence#what-monitors-notice embedding failover findings formats images
+            install internals/bounds internals/recovery-rules internals/releasing
+            internals/scenarios internals/simulation internals/storage internals/zab kubernetes
+            limits load load#limits load#without-a-command logins#users-with-passwords
+            machine#the-aot-cache members members#without-reconfiguration metrics migration
+            migration#out-of-hbase-nifi-or-solr monitoring operations operations#restart-all-servers
+            recovery recovery#a-lost-log recovery#a-server-was-left-out recovery#access-rules
+            recovery#damaged-files recovery#go-back recovery#saved-copies
+            recovery#the-quorum-is-lost-for-good reload reload#users-and-passwords rights
+            rights#administrators s3 security security#admit-only-listed-servers security#renewal
+            security#replace-the-authority semantics shell status status#accept-a-finding
+            status#backups status#changed-files status#may-a-server-stop
+            status#what-healthy-predicts testing upgrading
             """;
 
     private final Repository repository = Repository.ofWorkingDirectory();
