@@ -154,7 +154,7 @@ final class ServerCommand extends Subcommand {
         }
         try {
             StartTrial trial =
-                    new StartTrial(loaded.withFile(), this::warn)
+                    new StartTrial(loaded.config(), this::warn)
                             .replace(Step.LOG, _ -> StartTrial.refuse(LogSettings.check(file)));
             Optional<String> obstacle = obstacle(trial.run());
             if (obstacle.isPresent()) {

@@ -27,7 +27,7 @@ final class ClosedFilesTest {
                         "admin.enableServer=false");
         return ConfigReader.of(Map.of(), new Properties())
                 .read(Files.write(home.resolve("zoo.cfg"), lines), List.of())
-                .withFile();
+                .config();
     }
 
     private String file(String name) {

@@ -127,7 +127,10 @@ final class HostNamesTest {
                         List.of(),
                         ClientAuth.NONE,
                         NameRules.UNCHECKED,
-                        TlsOptions.Revocation.UNCHECKED));
+                        TlsOptions.Revocation.UNCHECKED,
+                        Optional.empty(),
+                        Optional.empty(),
+                        TlsOptions.Provider.JDK));
     }
 
     /** Encodes short host names in DER, because the builder refuses an underscore. */

@@ -105,7 +105,7 @@ final class InProcessEnsemble implements AutoCloseable {
     void launch(ServerEnvironment environment, int... sids) throws Exception {
         for (int sid : sids) {
             ServerConfig config =
-                    ConfigReader.of(Map.of(), flags).read(write(sid), List.of()).withFile();
+                    ConfigReader.of(Map.of(), flags).read(write(sid), List.of()).config();
             running.put(sid, ZabraServer.start(config, environment));
         }
     }

@@ -59,7 +59,7 @@ final class NextRestartTest {
     }
 
     private ServerConfig read() throws ConfigException {
-        return ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).withFile();
+        return ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config();
     }
 
     private String statusAfter(String line, String expected) throws Exception {

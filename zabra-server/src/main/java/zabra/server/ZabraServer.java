@@ -42,7 +42,6 @@ import zabra.server.administration.reload.MemberProofs;
 import zabra.server.administration.reload.MemberRestartProof;
 import zabra.server.administration.reload.Privileges;
 import zabra.server.administration.reload.Reloader;
-import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.Console;
@@ -254,6 +253,9 @@ public final class ZabraServer implements AutoCloseable {
     public static ZabraServer start(
             ServerConfig config, ServerEnvironment environment, Consumer<ZabraServer> assembled)
             throws IOException {
+        config.origin().warnings().forEach(LOG::warn);
+        PeerLimits.warnings(config, PeerLimits.heapBytes(environment)).forEach(LOG::warn);
+        config.origin().applied().forEach(setting -> LOG.info(setting.line()));
         MemoryLimits memory = PeerLimits.memory(config, environment);
         ServerEvents events = new ServerEvents(environment.clock(), config.monitor(), memory);
         CloseStack parts = new CloseStack();
@@ -622,7 +624,7 @@ public final class ZabraServer implements AutoCloseable {
         followCertificates();
         Reloader reloader = newReloader();
         handlers.bindReload(reloader, forecast);
-        if (config.monitor().source().filter(ConfigSource::isWatched).isPresent()) {
+        if (config.origin().isWatched()) {
             FileWatch watch =
                     new FileWatch(
                             settings,

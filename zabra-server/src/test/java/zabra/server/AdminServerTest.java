@@ -48,7 +48,7 @@ final class AdminServerTest {
                   and more
                 """
                         .formatted(directory.resolve("data")));
-        return ConfigReader.of(Map.of(), new Properties()).read(file, List.of(settings)).withFile();
+        return ConfigReader.of(Map.of(), new Properties()).read(file, List.of(settings)).config();
     }
 
     private ZabraServer start(String... settings) throws Exception {

@@ -51,7 +51,7 @@ final class FullVolumeTest {
                                 purge));
         return ConfigReader.of(Map.of(), new Properties())
                 .read(file, List.of())
-                .withFile()
+                .config()
                 .withClientPort(new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
     }
 
@@ -100,11 +100,7 @@ final class FullVolumeTest {
         ServerConfig off = config(OFF);
         assertThat(unset.isPurgeOff()).isFalse();
         assertThat(off.isPurgeOff()).isTrue();
-        assertThat(
-                        unset.monitor()
-                                .source()
-                                .orElseThrow()
-                                .changedKeys(off.monitor().source().orElseThrow()))
+        assertThat(unset.origin().changedKeys(off.origin()))
                 .containsExactly("autopurge.purgeInterval");
     }
 

@@ -169,7 +169,7 @@ final class HangingMachineTest {
                                             home.resolve("keys/server.p12"))
                             + lines);
             return ZabraServer.start(
-                    ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).withFile(),
+                    ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config(),
                     ServerEnvironment.system().withMemory(64L << 20, 64L << 20));
         }
 

@@ -12,11 +12,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.network.client.ClientPortOptions;
 import zabra.network.http.HttpBindException;
 import zabra.network.http.HttpPortOptions;
+import zabra.server.config.AdminConfig;
+import zabra.server.config.ConsoleConfig;
 import zabra.server.config.HttpConfig;
 import zabra.server.config.ServerConfig;
 
@@ -41,7 +44,14 @@ final class HttpPortsTest {
     @Test
     void tellsThatItIsStartedAliveAndReady() throws Exception {
         try (ZabraServer server =
-                ZabraServer.start(config(new HttpConfig(ANY, HttpPortOptions.OFF)))) {
+                ZabraServer.start(
+                        config(
+                                new HttpConfig(
+                                        ANY,
+                                        HttpPortOptions.OFF,
+                                        AdminConfig.OFF,
+                                        Optional.empty(),
+                                        ConsoleConfig.OFF)))) {
             for (String page : new String[] {"/startupz", "/livez", "/readyz"}) {
                 assertThat(ask(server.healthPort(), page).statusCode()).as(page).isEqualTo(200);
             }
@@ -53,7 +63,14 @@ final class HttpPortsTest {
     @Test
     void tellsItsMetrics() throws Exception {
         try (ZabraServer server =
-                ZabraServer.start(config(new HttpConfig(HttpPortOptions.OFF, ANY)))) {
+                ZabraServer.start(
+                        config(
+                                new HttpConfig(
+                                        HttpPortOptions.OFF,
+                                        ANY,
+                                        AdminConfig.OFF,
+                                        Optional.empty(),
+                                        ConsoleConfig.OFF)))) {
             HttpResponse<String> metrics = ask(server.metricsPort(), "/metrics");
             assertThat(metrics.headers().firstValue("content-type"))
                     .contains("text/plain; version=0.0.4; charset=utf-8");
@@ -77,7 +94,14 @@ final class HttpPortsTest {
             HttpPortOptions port = new HttpPortOptions(taken.getLocalPort(), "127.0.0.1");
             assertThatExceptionOfType(HttpBindException.class)
                     .isThrownBy(() ->
-                            ZabraServer.start(config(new HttpConfig(port, HttpPortOptions.OFF))))
+                            ZabraServer.start(
+                                    config(
+                                            new HttpConfig(
+                                                    port,
+                                                    HttpPortOptions.OFF,
+                                                    AdminConfig.OFF,
+                                                    Optional.empty(),
+                                                    ConsoleConfig.OFF))))
                     .withMessageContaining("health.port 127.0.0.1:" + taken.getLocalPort());
         }
         startsAndStops();

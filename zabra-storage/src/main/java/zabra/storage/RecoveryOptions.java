@@ -11,12 +11,7 @@ package zabra.storage;
  */
 public record RecoveryOptions(
         boolean trustEmpty, boolean autocreate, boolean needsBothDirectories) {
-    public static final RecoveryOptions DEFAULT = new RecoveryOptions(false, true);
-
-    /** As in ZooKeeper, a server goes on without a lost log. */
-    public RecoveryOptions(boolean trustEmpty, boolean autocreate) {
-        this(trustEmpty, autocreate, false);
-    }
+    public static final RecoveryOptions DEFAULT = new RecoveryOptions(false, true, false);
 
     /** The same, but an empty directory is no new database. */
     public RecoveryOptions withoutAutocreate() {

@@ -211,7 +211,7 @@ final class Histories {
     }
 
     static Collected recover(Disk disk) throws IOException {
-        return recover(disk, new RecoveryOptions(true, true));
+        return recover(disk, new RecoveryOptions(true, true, false));
     }
 
     static Collected recover(Disk disk, RecoveryOptions options) throws IOException {

@@ -114,7 +114,7 @@ class RecoveredLogTest {
                         throw new UncheckedIOException(e);
                     }
                 };
-        new Recovery(disk, disk, new RecoveryOptions(true, true))
+        new Recovery(disk, disk, new RecoveryOptions(true, true, false))
                 .guardedBy(guard)
                 .recover(new Histories.Collected());
         assertThat(seen).containsExactly(before);
@@ -248,7 +248,7 @@ class RecoveredLogTest {
         snapshot(0);
         disk.open("snapshot.5.tmp").close();
         logs.open("log.9.tmp").close();
-        Recovery recovery = new Recovery(disk, logs, new RecoveryOptions(false, false));
+        Recovery recovery = new Recovery(disk, logs, new RecoveryOptions(false, false, false));
         assertThat(recovery.reload(new Histories.Collected()))
                 .isEqualTo(new Recovery.Recovered(0, 0, 0));
         assertThat(disk.list()).contains("snapshot.5.tmp");

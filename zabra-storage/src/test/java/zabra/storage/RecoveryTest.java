@@ -175,7 +175,7 @@ class RecoveryTest {
                 .extracting(e -> ((StorageException) e).kind())
                 .isEqualTo(StorageException.Kind.MISSING);
         assertThat(
-                        new Recovery(disk, disk, new RecoveryOptions(true, true))
+                        new Recovery(disk, disk, new RecoveryOptions(true, true, false))
                                 .recover(new Histories.Collected()))
                 .isEqualTo(new Recovery.Recovered(2L << 32 | 3, -1, 3));
     }
@@ -198,7 +198,7 @@ class RecoveryTest {
     void anEmptyDirectoryIsANewDatabaseWhereAllowed() throws IOException {
         assertThat(recover()).isEqualTo(new Recovery.Recovered(0, -1, 0));
         SimulatedDisk home = new SimulatedDisk("home");
-        Recovery careful = new Recovery(disk, disk, home, new RecoveryOptions(false, false));
+        Recovery careful = new Recovery(disk, disk, home, new RecoveryOptions(false, false, false));
         assertThat(careful.recover(found)).isEqualTo(new Recovery.Recovered(-1, -1, 0));
         home.open("initialize").close();
         assertThat(careful.recover(found)).isEqualTo(new Recovery.Recovered(0, -1, 0));

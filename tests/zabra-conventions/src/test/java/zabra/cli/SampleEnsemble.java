@@ -69,7 +69,7 @@ final class SampleEnsemble implements AutoCloseable {
                 ZabraServer.start(
                         ConfigReader.of(Map.of(), new Properties())
                                 .read(file, List.of())
-                                .withFile()));
+                                .config()));
     }
 
     /**

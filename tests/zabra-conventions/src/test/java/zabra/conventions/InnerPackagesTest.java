@@ -165,7 +165,7 @@ final class InnerPackagesTest {
         assertThat(calls(WHOLE_JVM, "cli.launcher")).isNotEmpty();
     }
 
-    /** The exceptions are released API. */
+    /** The exceptions are records with a component for each key or field. */
     @Test
     void constructorsHaveAtMostTenParameters() {
         assertThat(

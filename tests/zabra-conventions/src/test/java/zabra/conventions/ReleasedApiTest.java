@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Programs that use a released client still compile and link. For a new release, run {@link #main}
- * with the names of its public types, and store the output in released-api.txt.
+ * Programs that use the public API of a release still compile and link. For a new release, run
+ * {@link #main} with the names of its public types, and store the output in released-api.txt. For
+ * the server, keep only the members that docs/embedding.md shows.
  */
 final class ReleasedApiTest {
     /** Marks a member whose addition breaks implementations or switches. */
@@ -50,6 +51,19 @@ final class ReleasedApiTest {
                 TYPE.matcher(type).results().forEach(name -> named.add(name.group())));
         pinned().forEach(type -> named.remove(type.lines().findFirst().orElseThrow()));
         assertThat(named).isEmpty();
+    }
+
+    @Test
+    void theManualShowsEachPinnedTypeOfTheServer() throws Exception {
+        String manual =
+                Files.readString(
+                        Repository.ofWorkingDirectory().root().resolve("docs/embedding.md"));
+        assertThat(pinned())
+                .map(type -> type.lines().findFirst().orElseThrow())
+                .filteredOn(name -> !name.matches("zabra\\.(client|testkit|protocol)\\..*"))
+                .map(name -> name.substring(name.lastIndexOf('.') + 1).replace('$', '.'))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(manual).containsPattern("[`.]" + name + "`"));
     }
 
     @Test

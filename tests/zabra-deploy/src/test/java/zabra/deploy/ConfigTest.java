@@ -173,6 +173,6 @@ final class ConfigTest {
                         Deploy.find(after, "StatefulSet", "zabra")
                                 .equals(Deploy.find(before, "StatefulSet", "zabra")))
                 .isNotEqualTo(replaced);
-        assertThat(read(before, "zabra", 0).source().orElseThrow().isWatched()).isTrue();
+        assertThat(read(before, "zabra", 0).config().origin().isWatched()).isTrue();
     }
 }

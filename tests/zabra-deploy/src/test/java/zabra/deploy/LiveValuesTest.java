@@ -126,7 +126,7 @@ final class LiveValuesTest {
     }
 
     private ServerConfig read(String text) throws Exception {
-        return reader().read(write(text), List.of()).withFile();
+        return reader().read(write(text), List.of()).config();
     }
 
     private static ConfigReader reader() {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,7 +28,9 @@ import zabra.network.client.ClientPortOptions;
 import zabra.network.http.HttpPortOptions;
 import zabra.network.quorum.QuorumBindException;
 import zabra.server.ZabraServer;
+import zabra.server.config.AdminConfig;
 import zabra.server.config.ConfigReader;
+import zabra.server.config.ConsoleConfig;
 import zabra.server.config.HttpConfig;
 
 /** Rules and dashboard ask for what a server tells, and are of the form that their readers want. */
@@ -164,7 +167,10 @@ final class MonitoringTest {
                                     new HttpConfig(
                                             HttpPortOptions.OFF,
                                             new HttpPortOptions(
-                                                    HttpPortOptions.ANY_FREE, "127.0.0.1")));
+                                                    HttpPortOptions.ANY_FREE, "127.0.0.1"),
+                                            AdminConfig.OFF,
+                                            Optional.empty(),
+                                            ConsoleConfig.OFF));
             config.dirs().create();
             try {
                 return ZabraServer.start(config);

@@ -15,7 +15,6 @@ import zabra.network.client.ClientPortOptions;
 import zabra.network.client.EventLoops;
 import zabra.network.http.HttpBindException;
 import zabra.network.quorum.QuorumBindException;
-import zabra.server.PeerLimits;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
@@ -88,7 +87,7 @@ public final class ForegroundServer {
                 .ensemble()
                 .ifPresent(member -> System.setProperty("zabra.myid", Long.toString(member.sid())));
         settleLog(file);
-        return serve(running, loaded, err, problems);
+        return serve(running, loaded.config(), err, problems);
     }
 
     /**
@@ -140,13 +139,9 @@ public final class ForegroundServer {
     }
 
     private static int serve(
-            RunningServer running, LoadedConfig loaded, PrintWriter err, List<String> problems) {
+            RunningServer running, ServerConfig config, PrintWriter err, List<String> problems) {
         Logger log = LoggerFactory.getLogger(ForegroundServer.class);
         log.info("Zabra {}", ServerVersion.CURRENT.asReference());
-        loaded.warnings().forEach(log::warn);
-        PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(log::warn);
-        loaded.settings().forEach(log::info);
-        ServerConfig config = loaded.withFile();
         DnsCache.setUpForServer();
         EventLoops.disableLeakDetection();
         try {

@@ -56,7 +56,7 @@ final class UserFilesTest {
         return ConfigReader.of(Map.of(), new Properties())
                 .strict()
                 .read(file, List.of())
-                .withFile()
+                .config()
                 .withClientPort(new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
     }
 

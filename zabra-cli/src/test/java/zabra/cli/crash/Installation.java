@@ -76,7 +76,7 @@ record Installation(DataDirs dirs, List<Integer> closedPorts) {
 
     static ServerConfig read(Path file) throws IOException {
         try {
-            return ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).withFile();
+            return ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config();
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
         }

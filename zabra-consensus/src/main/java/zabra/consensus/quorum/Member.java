@@ -94,11 +94,6 @@ public record Member(
         }
     }
 
-    /** Without a TLS port. */
-    public Member(long sid, List<Endpoint> endpoints, Role role, Optional<PeerAddress> client) {
-        this(sid, endpoints, role, client, Optional.empty());
-    }
-
     /**
      * Reads the text after {@code server.N=}.
      *

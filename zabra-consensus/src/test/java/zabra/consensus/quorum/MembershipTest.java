@@ -199,6 +199,7 @@ class MembershipTest {
                         1,
                         List.of(new Member.Endpoint("a", 1, 2)),
                         Member.Role.PARTICIPANT,
+                        Optional.empty(),
                         Optional.empty());
         assertThatThrownBy(() -> Membership.majority(0, List.of(one, one)))
                 .isInstanceOf(InvalidMembershipException.class);

@@ -24,24 +24,4 @@ public record QuorumSaslOptions(
         boolean canonicalNames,
         boolean proves,
         boolean demands,
-        boolean passwordsAllowed) {
-    /** With the host names as the configuration has them. Release 0.3.0 has this constructor. */
-    public QuorumSaslOptions(
-            Path jaasFile,
-            String serverSection,
-            String learnerSection,
-            String servicePrincipal,
-            boolean proves,
-            boolean demands,
-            boolean passwordsAllowed) {
-        this(
-                jaasFile,
-                serverSection,
-                learnerSection,
-                servicePrincipal,
-                false,
-                proves,
-                demands,
-                passwordsAllowed);
-    }
-}
+        boolean passwordsAllowed) {}

@@ -35,51 +35,6 @@ public record TlsOptions(
         cipherSuites = List.copyOf(cipherSuites);
     }
 
-    /** With the same stores for both directions. */
-    public TlsOptions(
-            StoreOptions keys,
-            Optional<StoreOptions> trusted,
-            List<String> protocols,
-            List<String> cipherSuites,
-            ClientAuth clientAuth,
-            NameRules names,
-            Revocation revocation) {
-        this(
-                keys,
-                trusted,
-                protocols,
-                cipherSuites,
-                clientAuth,
-                names,
-                revocation,
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    /** With the JDK's TLS. */
-    public TlsOptions(
-            StoreOptions keys,
-            Optional<StoreOptions> trusted,
-            List<String> protocols,
-            List<String> cipherSuites,
-            ClientAuth clientAuth,
-            NameRules names,
-            Revocation revocation,
-            Optional<StoreOptions> clientKeys,
-            Optional<StoreOptions> serverTrusted) {
-        this(
-                keys,
-                trusted,
-                protocols,
-                cipherSuites,
-                clientAuth,
-                names,
-                revocation,
-                clientKeys,
-                serverTrusted,
-                Provider.JDK);
-    }
-
     public TlsOptions withProvider(Provider other) {
         return new TlsOptions(
                 keys,

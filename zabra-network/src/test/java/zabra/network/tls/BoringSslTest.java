@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +59,10 @@ final class BoringSslTest {
                                 List.of(suites),
                                 mutual.clientAuth(),
                                 mutual.names(),
-                                mutual.revocation())
+                                mutual.revocation(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                TlsOptions.Provider.JDK)
                         .withProvider(TlsOptions.Provider.BORING_SSL);
         return TlsContext.of(options, TlsFiles.read(options), () -> nanos);
     }

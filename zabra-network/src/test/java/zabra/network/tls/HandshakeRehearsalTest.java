@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.netty.pkitesting.CertificateBuilder.Algorithm;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +38,10 @@ final class HandshakeRehearsalTest {
                                         List.of(),
                                         ClientAuth.NEED,
                                         usual.names(),
-                                        usual.revocation())));
+                                        usual.revocation(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        TlsOptions.Provider.JDK)));
 
         for (int i = 0; i < 2; i++) {
             assertThatCode(rehearsal::runOne).doesNotThrowAnyException();

@@ -66,7 +66,10 @@ public final class TestStores {
                 List.of(),
                 ClientAuth.NEED,
                 names,
-                TlsOptions.Revocation.UNCHECKED);
+                TlsOptions.Revocation.UNCHECKED,
+                Optional.empty(),
+                Optional.empty(),
+                TlsOptions.Provider.JDK);
     }
 
     /** Keys of this file; nobody is asked for a certificate. */
@@ -78,7 +81,10 @@ public final class TestStores {
                 List.of(),
                 ClientAuth.NONE,
                 NameRules.UNCHECKED,
-                TlsOptions.Revocation.UNCHECKED);
+                TlsOptions.Revocation.UNCHECKED,
+                Optional.empty(),
+                Optional.empty(),
+                TlsOptions.Provider.JDK);
     }
 
     static StoreOptions store(String key, Path file, String password) {

@@ -38,7 +38,10 @@ class TlsContextTest {
                         List.of(cipherSuites),
                         all.clientAuth(),
                         all.names(),
-                        all.revocation()));
+                        all.revocation(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        TlsOptions.Provider.JDK));
     }
 
     @Test
@@ -109,7 +112,10 @@ class TlsContextTest {
                             List.of(),
                             plain.clientAuth(),
                             plain.names(),
-                            TlsOptions.Revocation.LIST);
+                            TlsOptions.Revocation.LIST,
+                            Optional.empty(),
+                            Optional.empty(),
+                            TlsOptions.Provider.JDK);
             assertThat(TlsContext.read(checked).faults(List.of()))
                     .singleElement()
                     .asString()
@@ -169,7 +175,8 @@ class TlsContextTest {
                         common.names(),
                         common.revocation(),
                         keys,
-                        trusted));
+                        trusted,
+                        TlsOptions.Provider.JDK));
     }
 
     /** Connects a context to itself, and returns whom the accepting side sees. */

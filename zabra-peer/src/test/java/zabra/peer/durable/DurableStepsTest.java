@@ -336,7 +336,7 @@ class DurableStepsTest {
         server.disk.delete("snapshot.0");
         server.steps.perform(new DurableStep.Admit());
         Recovery careful =
-                new Recovery(server.disk, server.disk, new RecoveryOptions(false, false));
+                new Recovery(server.disk, server.disk, new RecoveryOptions(false, false, false));
         assertThat(
                         careful.recover(new RecoveredState(new DataTree(TreeOptions.DEFAULT), true))
                                 .lastZxid())

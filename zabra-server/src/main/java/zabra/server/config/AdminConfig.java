@@ -17,7 +17,6 @@ import zabra.network.tls.TlsOptions;
  * @param intervalMillis between two snapshots, and between two restores
  * @param forwarded whether to trust {@code X-Forwarded-For} ({@code
  *     IPAuthenticationProvider.usexforwardedfor})
- * @param file the configuration file as it was read, without secrets; empty if there was none
  */
 public record AdminConfig(
         HttpPortOptions port,
@@ -27,26 +26,15 @@ public record AdminConfig(
         boolean snapshots,
         boolean restores,
         int intervalMillis,
-        boolean forwarded,
-        String file) {
-    public static final AdminConfig OFF = on(HttpPortOptions.OFF);
-
-    /** With every default but the port. */
-    public static AdminConfig on(HttpPortOptions port) {
-        return new AdminConfig(
-                port,
-                PortMode.PLAIN,
-                Optional.empty(),
-                MonitorKeys.ADMIN_URL.fallback(),
-                true,
-                true,
-                MonitorKeys.ADMIN_INTERVAL.fallback(),
-                false,
-                "");
-    }
-
-    AdminConfig withFile(String text) {
-        return new AdminConfig(
-                port, mode, tls, url, snapshots, restores, intervalMillis, forwarded, text);
-    }
+        boolean forwarded) {
+    public static final AdminConfig OFF =
+            new AdminConfig(
+                    HttpPortOptions.OFF,
+                    PortMode.PLAIN,
+                    Optional.empty(),
+                    MonitorKeys.ADMIN_URL.fallback(),
+                    true,
+                    true,
+                    MonitorKeys.ADMIN_INTERVAL.fallback(),
+                    false);
 }

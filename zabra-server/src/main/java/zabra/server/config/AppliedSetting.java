@@ -9,7 +9,7 @@ package zabra.server.config;
  */
 public record AppliedSetting(String key, String value, String origin, boolean isFlag) {
     /** The line for a log or a listing. */
-    String line() {
+    public String line() {
         return key + " = " + value + "   (" + origin + ")";
     }
 }

@@ -56,45 +56,12 @@ public record AuthConfig(
                     Optional.empty(),
                     Set.of(),
                     false,
-                    List.of());
+                    List.of(),
+                    "");
 
     public AuthConfig {
         ensembleNames = Set.copyOf(ensembleNames);
         enforceSchemes = List.copyOf(enforceSchemes);
-    }
-
-    /** Without identities from alternative names. */
-    public AuthConfig(
-            boolean skipAcl,
-            boolean digestEnabled,
-            String digestAlgorithm,
-            String superDigest,
-            boolean ensembleEnabled,
-            boolean keyEnabled,
-            boolean x509Enabled,
-            String x509SuperUser,
-            boolean saslEnabled,
-            String anySaslUser,
-            Optional<SaslOptions> sasl,
-            Set<String> ensembleNames,
-            boolean enforceEnabled,
-            List<String> enforceSchemes) {
-        this(
-                skipAcl,
-                digestEnabled,
-                digestAlgorithm,
-                superDigest,
-                ensembleEnabled,
-                keyEnabled,
-                x509Enabled,
-                x509SuperUser,
-                saslEnabled,
-                anySaslUser,
-                sasl,
-                ensembleNames,
-                enforceEnabled,
-                enforceSchemes,
-                "");
     }
 
     /** Without the secret. */

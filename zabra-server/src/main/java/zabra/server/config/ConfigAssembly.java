@@ -15,7 +15,10 @@ import zabra.network.client.ClientPortOptions;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.protocol.quorum.PeerAddress;
 
-/** Builds a {@link ServerConfig} from settings, and checks rules that span keys. */
+/**
+ * Builds a {@link ServerConfig} from settings, and checks rules that span keys. The caller adds the
+ * origin.
+ */
 final class ConfigAssembly {
     private static final Set<String> SCHEMES = Set.of("digest", "ip");
 
@@ -53,12 +56,11 @@ final class ConfigAssembly {
         TlsAssembly tls = new TlsAssembly(settings);
         Optional<EnsembleConfig> member = running.ensemble().map(this::reassemble);
         return assemble(
-                        running.dirs(),
-                        running.clientPort(),
-                        tls.withModes(running.tls()),
-                        running.identity(),
-                        member)
-                .withFile(running.http().admin().file());
+                running.dirs(),
+                running.clientPort(),
+                tls.withModes(running.tls()),
+                running.identity(),
+                member);
     }
 
     private EnsembleConfig reassemble(EnsembleConfig running) {
@@ -98,8 +100,7 @@ final class ConfigAssembly {
                 BasicKeys.words(settings),
                 ZnodeKeys.reaper(settings),
                 StorageKeys.purge(settings),
-                MonitorKeys.http(settings, new TlsAssembly(settings))
-                        .withConsole(MonitorKeys.console(settings)),
+                MonitorKeys.http(settings, new TlsAssembly(settings)),
                 new MonitorConfig(
                         settings.get(MonitorKeys.AUDIT),
                         MonitorKeys.pauses(settings),
@@ -107,7 +108,8 @@ final class ConfigAssembly {
                         settings.get(AccessKeys.LOCAL_ACCESS),
                         settings.get(MonitorKeys.STATUS_ACCEPT)),
                 identity,
-                ensemble);
+                ensemble,
+                ConfigOrigin.NONE);
     }
 
     DataDirs dirs() {

@@ -58,8 +58,8 @@ public final class ConfigChange {
 
     private final ServerConfig running;
     private final ServerConfig read;
-    private final ConfigSource before;
-    private final ConfigSource after;
+    private final ConfigOrigin before;
+    private final ConfigOrigin after;
     private final Set<String> changed;
 
     /** The warnings of the later reading that name a {@link ConfigRisk}. */
@@ -68,13 +68,12 @@ public final class ConfigChange {
     /** The live keys that keep their values, with the reasons. */
     private final Map<ConfigKey, String> held = new HashMap<>();
 
-    /** Both configurations must have a source. */
     public ConfigChange(ServerConfig running, LoadedConfig later) {
         this.running = running;
         read = later.config();
         risks = later.risks().keySet();
-        before = running.monitor().source().orElseThrow();
-        after = later.source().orElseThrow();
+        before = running.origin();
+        after = read.origin();
         changed = before.changedKeys(after);
         if (!tlsPorts(running).equals(tlsPorts(read))) {
             TLS_MODES.forEach(key -> held.put(key, KeyChange.NEEDS_RESTART));
@@ -125,7 +124,7 @@ public final class ConfigChange {
                         AccessKeys.DIGEST_ALGORITHM,
                         TlsKeys.CERTIFICATE,
                         TlsKeys.PORT);
-        all.add(ConfigSource.AUTH_PROVIDERS);
+        all.add(ConfigOrigin.AUTH_PROVIDERS);
         return all;
     }
 
@@ -264,11 +263,6 @@ public final class ConfigChange {
         if (!settings.problems().isEmpty()) {
             throw new ConfigException(settings.problems());
         }
-        return next.withMonitor(
-                next.monitor()
-                        .withSource(
-                                Optional.of(
-                                        new ConfigSource(
-                                                before, settings, families, after.reading))));
+        return next.withOrigin(new ConfigOrigin(before, settings, families, after.reading));
     }
 }

@@ -113,16 +113,11 @@ public final class ConfigReader {
             checkAlone(file, config.dirs(), settings);
         }
         boolean updated = config.ensemble().isPresent() && isUpdated(file, settings, families);
-        List<AppliedSetting> applied = settings.applied();
+        ConfigOrigin origin =
+                new ConfigOrigin(
+                        frozen(), file, shown(file), overrides, settings, families, config);
         return new LoadedConfig(
-                updated ? updating(config, file) : config,
-                settings.warnings(),
-                applied.stream().map(AppliedSetting::line).toList(),
-                shown(file),
-                settings.risks(),
-                applied,
-                Optional.of(
-                        new ConfigSource(frozen(), file, overrides, settings, families, config)));
+                (updated ? updating(config, file) : config).withOrigin(origin), settings.risks());
     }
 
     /** The process may change its properties later. */

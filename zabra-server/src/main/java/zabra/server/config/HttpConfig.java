@@ -20,30 +20,12 @@ public record HttpConfig(
         Optional<SecurePort> secureMetrics,
         ConsoleConfig console) {
     public static final HttpConfig DEFAULT =
-            new HttpConfig(HttpPortOptions.OFF, HttpPortOptions.OFF);
-
-    /** Without an admin server. */
-    public HttpConfig(HttpPortOptions health, HttpPortOptions metrics) {
-        this(health, metrics, AdminConfig.OFF);
-    }
-
-    /** Without a separate TLS port for metrics. */
-    public HttpConfig(HttpPortOptions health, HttpPortOptions metrics, AdminConfig admin) {
-        this(health, metrics, admin, Optional.empty());
-    }
-
-    /** Without a console. */
-    public HttpConfig(
-            HttpPortOptions health,
-            HttpPortOptions metrics,
-            AdminConfig admin,
-            Optional<SecurePort> secureMetrics) {
-        this(health, metrics, admin, secureMetrics, ConsoleConfig.OFF);
-    }
-
-    public HttpConfig withConsole(ConsoleConfig changed) {
-        return new HttpConfig(health, metrics, admin, secureMetrics, changed);
-    }
+            new HttpConfig(
+                    HttpPortOptions.OFF,
+                    HttpPortOptions.OFF,
+                    AdminConfig.OFF,
+                    Optional.empty(),
+                    ConsoleConfig.OFF);
 
     /** An HTTP port with its own TLS settings. */
     public record SecurePort(HttpPortOptions port, TlsOptions tls) {}

@@ -1,7 +1,6 @@
 package zabra.server.config;
 
 import java.util.List;
-import java.util.Optional;
 import zabra.protocol.Id;
 
 /**
@@ -13,44 +12,13 @@ import zabra.protocol.Id;
  * @param localAccess whether the server's system user may act as the super user ({@code
  *     local.access})
  * @param accepted ids of findings that the status does not count ({@code status.accept})
- * @param source where the configuration has come from; empty if a program has made it
  */
 public record MonitorConfig(
         boolean audits,
         PauseConfig pauses,
         List<Id> administrators,
         boolean localAccess,
-        List<String> accepted,
-        Optional<ConfigSource> source) {
-    public static final MonitorConfig DEFAULT = new MonitorConfig(false, PauseConfig.OFF);
-
-    /** Without a source. */
-    public MonitorConfig(
-            boolean audits,
-            PauseConfig pauses,
-            List<Id> administrators,
-            boolean localAccess,
-            List<String> accepted) {
-        this(audits, pauses, administrators, localAccess, accepted, Optional.empty());
-    }
-
-    /** Without accepted findings. */
-    public MonitorConfig(
-            boolean audits, PauseConfig pauses, List<Id> administrators, boolean localAccess) {
-        this(audits, pauses, administrators, localAccess, List.of());
-    }
-
-    /** With local access. */
-    public MonitorConfig(boolean audits, PauseConfig pauses, List<Id> administrators) {
-        this(audits, pauses, administrators, true);
-    }
-
-    /** Without further administrators. */
-    public MonitorConfig(boolean audits, PauseConfig pauses) {
-        this(audits, pauses, List.of());
-    }
-
-    MonitorConfig withSource(Optional<ConfigSource> given) {
-        return new MonitorConfig(audits, pauses, administrators, localAccess, accepted, given);
-    }
+        List<String> accepted) {
+    public static final MonitorConfig DEFAULT =
+            new MonitorConfig(false, PauseConfig.OFF, List.of(), true, List.of());
 }

@@ -14,6 +14,7 @@ import static zabra.server.config.Values.trueOrFalse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import zabra.network.http.HttpPortOptions;
@@ -258,17 +259,19 @@ final class MonitorKeys {
                                     + " Prometheus");
                 }
             }
-            return new HttpConfig(health, HttpPortOptions.OFF, admin);
+            return new HttpConfig(
+                    health, HttpPortOptions.OFF, admin, Optional.empty(), console(settings));
         }
         if (!secure.isListening()) {
-            return new HttpConfig(health, plain, admin);
+            return new HttpConfig(health, plain, admin, Optional.empty(), console(settings));
         }
         // The default port would serve the same metrics without TLS.
         return new HttpConfig(
                 health,
                 settings.has(METRICS_PORT) ? plain : HttpPortOptions.OFF,
                 admin,
-                tls.metrics().map(options -> new HttpConfig.SecurePort(secure, options)));
+                tls.metrics().map(options -> new HttpConfig.SecurePort(secure, options)),
+                console(settings));
     }
 
     private static HttpPortOptions metricsPort(Settings settings, Applied<Integer> key) {
@@ -303,8 +306,7 @@ final class MonitorKeys {
                 settings.get(ADMIN_SNAPSHOTS),
                 settings.get(ADMIN_RESTORES),
                 settings.get(ADMIN_INTERVAL),
-                settings.get(ADMIN_FORWARDED),
-                "");
+                settings.get(ADMIN_FORWARDED));
     }
 
     static ConsoleConfig console(Settings settings) {

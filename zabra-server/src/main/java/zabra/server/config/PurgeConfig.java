@@ -12,10 +12,6 @@ import java.time.Duration;
 public record PurgeConfig(int retain, Duration interval) {
     public static final PurgeConfig DEFAULT = StorageKeys.purge(new Settings());
 
-    public PurgeConfig(int retain, int intervalHours) {
-        this(retain, Duration.ofHours(intervalHours));
-    }
-
     /** The interval in hours, rounded up. */
     public int intervalHours() {
         return (int) interval.plusHours(1).minusNanos(1).toHours();

@@ -43,49 +43,9 @@ public record QuorumPortsConfig(
                     EnsembleKeys.HANDSHAKE_TIMEOUT.fallback(),
                     false,
                     Optional.empty(),
-                    Optional.empty());
-
-    /** Any server may join. */
-    public QuorumPortsConfig(
-            boolean listenOnAll,
-            int bindRetries,
-            int connectTimeoutMillis,
-            int handshakeTimeoutMillis,
-            boolean multiAddress,
-            Optional<QuorumTlsOptions> tls,
-            Optional<QuorumSaslOptions> sasl,
-            int failoverTimeoutMillis) {
-        this(
-                listenOnAll,
-                bindRetries,
-                connectTimeoutMillis,
-                handshakeTimeoutMillis,
-                multiAddress,
-                tls,
-                sasl,
-                failoverTimeoutMillis,
-                false);
-    }
-
-    /** With the default failover timeout. */
-    public QuorumPortsConfig(
-            boolean listenOnAll,
-            int bindRetries,
-            int connectTimeoutMillis,
-            int handshakeTimeoutMillis,
-            boolean multiAddress,
-            Optional<QuorumTlsOptions> tls,
-            Optional<QuorumSaslOptions> sasl) {
-        this(
-                listenOnAll,
-                bindRetries,
-                connectTimeoutMillis,
-                handshakeTimeoutMillis,
-                multiAddress,
-                tls,
-                sasl,
-                EnsembleKeys.FAILOVER_TIMEOUT.fallback());
-    }
+                    Optional.empty(),
+                    EnsembleKeys.FAILOVER_TIMEOUT.fallback(),
+                    false);
 
     QuorumPortsConfig with(
             Optional<QuorumTlsOptions> otherTls,

@@ -25,25 +25,4 @@ public record RequestConfig(
         MemoryConfig memory,
         ExtensionConfig extensions) {
     public static final RequestConfig DEFAULT = RequestKeys.requests(new Settings());
-
-    /** With the default memory budget, and without extensions. */
-    public RequestConfig(
-            int frameBytesMax,
-            int recordBytesExtra,
-            int outstandingMax,
-            int pipelineMax,
-            int throttledOpMillis,
-            int largeBytes,
-            int largeBytesMax) {
-        this(
-                frameBytesMax,
-                recordBytesExtra,
-                outstandingMax,
-                pipelineMax,
-                throttledOpMillis,
-                largeBytes,
-                largeBytesMax,
-                MemoryConfig.DEFAULT,
-                ExtensionConfig.NONE);
-    }
 }

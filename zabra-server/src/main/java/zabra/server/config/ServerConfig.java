@@ -29,6 +29,7 @@ import zabra.network.tls.TlsOptions;
  * @param monitor the audit log and pause monitor
  * @param identity the expected owner of the data directory
  * @param ensemble the ensemble it is a member of; empty for a standalone server
+ * @param origin the file and the keys that the other components come from
  */
 public record ServerConfig(
         DataDirs dirs,
@@ -46,7 +47,8 @@ public record ServerConfig(
         HttpConfig http,
         MonitorConfig monitor,
         IdentityConfig identity,
-        Optional<EnsembleConfig> ensemble) {
+        Optional<EnsembleConfig> ensemble,
+        ConfigOrigin origin) {
 
     /**
      * A standalone server with every default.
@@ -70,7 +72,8 @@ public record ServerConfig(
                 HttpConfig.DEFAULT,
                 MonitorConfig.DEFAULT,
                 IdentityConfig.DEFAULT,
-                Optional.empty());
+                Optional.empty(),
+                ConfigOrigin.NONE);
     }
 
     public ServerConfig withClientPort(ClientPortOptions changed) {
@@ -92,26 +95,13 @@ public record ServerConfig(
 
     /**
      * Whether the server deletes no old snapshots and logs, even on a full disk. An interval of 0
-     * means that, unless {@link LoadedConfig#withFile} shows that nobody has set it.
+     * means that, unless it is only the default.
      */
     public boolean isPurgeOff() {
-        return purge.interval().isZero()
-                && monitor.source().map(ConfigSource::hasPurgeInterval).orElse(true);
-    }
-
-    public ServerConfig withTls(TlsConfig changed) {
-        return with(changed, ensemble);
+        return purge.interval().isZero() && origin.hasPurgeInterval();
     }
 
     public ServerConfig withSessions(SessionConfig changed) {
-        return with(changed, ensemble);
-    }
-
-    public ServerConfig withStorage(StorageConfig changed) {
-        return with(changed, ensemble);
-    }
-
-    public ServerConfig withTree(TreeConfig changed) {
         return with(changed, ensemble);
     }
 
@@ -123,10 +113,6 @@ public record ServerConfig(
         return with(changed, ensemble);
     }
 
-    public ServerConfig withAuth(AuthConfig changed) {
-        return with(changed, ensemble);
-    }
-
     public ServerConfig withWords(WordsConfig changed) {
         return with(changed, ensemble);
     }
@@ -135,44 +121,34 @@ public record ServerConfig(
         return with(changed, ensemble);
     }
 
-    public ServerConfig withMonitor(MonitorConfig changed) {
-        return with(changed, ensemble);
-    }
-
-    /** A copy with the file text that operators may see. */
-    ServerConfig withFile(String text) {
-        return withHttp(
-                new HttpConfig(
-                        http.health(),
-                        http.metrics(),
-                        http.admin().withFile(text),
-                        http.secureMetrics(),
-                        http.console()));
-    }
-
     public ServerConfig withEnsemble(Optional<EnsembleConfig> changed) {
         return with(dirs, changed);
     }
 
+    ServerConfig withOrigin(ConfigOrigin changed) {
+        return with(changed, ensemble);
+    }
+
     /** A copy with the part of that type replaced. Each part has a type of its own. */
-    private ServerConfig with(Record part, Optional<EnsembleConfig> member) {
+    private ServerConfig with(Object part, Optional<EnsembleConfig> member) {
         Objects.requireNonNull(part);
         return new ServerConfig(
                 dirs,
                 part instanceof ClientPortOptions other ? other : clientPort,
-                part instanceof TlsConfig other ? other : tls,
+                tls,
                 part instanceof SessionConfig other ? other : sessions,
-                part instanceof StorageConfig other ? other : storage,
-                part instanceof TreeConfig other ? other : tree,
+                storage,
+                tree,
                 part instanceof ConnectionOptions other ? other : connections,
                 part instanceof RequestConfig other ? other : requests,
-                part instanceof AuthConfig other ? other : auth,
+                auth,
                 part instanceof WordsConfig other ? other : words,
                 reaper,
                 purge,
                 part instanceof HttpConfig other ? other : http,
-                part instanceof MonitorConfig other ? other : monitor,
+                monitor,
                 identity,
-                member);
+                member,
+                part instanceof ConfigOrigin other ? other : origin);
     }
 }

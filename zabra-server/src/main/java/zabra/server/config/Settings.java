@@ -233,10 +233,6 @@ final class Settings {
                 : "";
     }
 
-    List<String> warnings() {
-        return List.copyOf(warnings.keySet());
-    }
-
     Map<String, ConfigWarning> warningsByText() {
         return warnings;
     }

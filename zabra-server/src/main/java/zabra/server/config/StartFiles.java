@@ -69,7 +69,7 @@ public final class StartFiles {
     /** The checksums of the files that a reload applies. */
     public static Map<Path, String> reloaded(ServerConfig config) {
         Map<Path, String> sums = logins(config, false);
-        sums.putAll(checksums(config.monitor().source().flatMap(ConfigSource::file).stream()));
+        sums.putAll(checksums(config.origin().file().stream()));
         return sums;
     }
 

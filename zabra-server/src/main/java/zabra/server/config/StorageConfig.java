@@ -24,22 +24,4 @@ public record StorageConfig(
         long fsyncWarningMillis,
         ScrubConfig scrub) {
     public static final StorageConfig DEFAULT = StorageKeys.storage(new Settings(), false);
-
-    /** With the default check in the background. */
-    public StorageConfig(
-            int snapCount,
-            long snapSizeBytesMax,
-            TxnLogOptions log,
-            RecoveryOptions recovery,
-            Snapshots.Compression compression,
-            long fsyncWarningMillis) {
-        this(
-                snapCount,
-                snapSizeBytesMax,
-                log,
-                recovery,
-                compression,
-                fsyncWarningMillis,
-                ScrubConfig.DEFAULT);
-    }
 }

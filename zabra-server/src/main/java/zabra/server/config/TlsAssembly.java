@@ -201,7 +201,10 @@ final class TlsAssembly {
                                 options.cipherSuites(),
                                 asked,
                                 options.names(),
-                                options.revocation()));
+                                options.revocation(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                TlsOptions.Provider.JDK));
     }
 
     /** Health and metrics need no client certificate: probes have none, and see no secrets. */
@@ -215,7 +218,10 @@ final class TlsAssembly {
                                 List.of(),
                                 ClientAuth.NONE,
                                 NameRules.UNCHECKED,
-                                Revocation.UNCHECKED));
+                                Revocation.UNCHECKED,
+                                Optional.empty(),
+                                Optional.empty(),
+                                TlsOptions.Provider.JDK));
     }
 
     /**
@@ -277,7 +283,10 @@ final class TlsAssembly {
                                 settings.get(MonitorKeys.SECURE_METRICS_CIPHERS),
                                 clientAuth,
                                 NameRules.UNCHECKED,
-                                Revocation.UNCHECKED));
+                                Revocation.UNCHECKED,
+                                Optional.empty(),
+                                Optional.empty(),
+                                TlsOptions.Provider.JDK));
     }
 
     /**
@@ -301,7 +310,8 @@ final class TlsAssembly {
                                 connects
                                         ? TlsKeys.QUORUM_CLIENT.options(settings)
                                         : Optional.empty(),
-                                serverTrusted));
+                                serverTrusted,
+                                TlsOptions.Provider.JDK));
     }
 
     private Optional<StoreOptions> certificate(StoreKeys keys, ConfigKey asking) {

@@ -382,7 +382,7 @@ class AppliedKeysTest {
 
     @Test
     void theDefaultsAreThoseOfTheRecords() {
-        assertThat(new ReadConfig(directory).lines("admin.enableServer=false").config())
+        assertThat(new ReadConfig(directory).lines("admin.enableServer=false").withoutOrigin())
                 .isEqualTo(ServerConfig.standalone(Path.of("/data"), 2181));
     }
 

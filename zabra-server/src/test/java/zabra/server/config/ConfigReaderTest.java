@@ -128,7 +128,8 @@ class ConfigReaderTest {
                                                 "dataDir=/d",
                                                 "clientPort=1",
                                                 "admin.enableServer=false"))
-                                .config())
+                                .config()
+                                .withOrigin(ConfigOrigin.NONE))
                 .isEqualTo(ServerConfig.standalone(Path.of("/d"), 1));
     }
 

@@ -98,4 +98,9 @@ final class ReadConfig {
     private String shorten(String line) {
         return line.replace(directory + "/", "");
     }
+
+    /** Each reading has an origin of its own, so only this part can be compared. */
+    ServerConfig withoutOrigin() {
+        return config().withOrigin(ConfigOrigin.NONE);
+    }
 }

@@ -72,7 +72,7 @@ class ReleasedKeysTest {
             LoadedConfig loaded = way.read();
             // ServerConfig has no field for config.watch.
             return field.equals("source.watched")
-                    ? String.valueOf(loaded.source().orElseThrow().isWatched())
+                    ? String.valueOf(loaded.config().origin().isWatched())
                     : ConfigFields.of(loaded.config()).get(field);
         } catch (ConfigException e) {
             return "refused: " + e.getMessage();

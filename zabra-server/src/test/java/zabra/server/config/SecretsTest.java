@@ -34,15 +34,17 @@ class SecretsTest {
             })
     void noPasswordOfTheFileIsShown(String lines) {
         LoadedConfig loaded = new ReadConfig(directory).lines(lines, "maxClientCnxns=7").loaded();
-        assertThat(loaded.file() + loaded.warnings() + loaded.settings()).doesNotContain("s3cr3t");
-        assertThat(loaded.file()).endsWith("\nmaxClientCnxns=7");
+        assertThat(loaded.config().origin().text() + loaded.warnings() + loaded.settings())
+                .doesNotContain("s3cr3t");
+        assertThat(loaded.config().origin().text()).endsWith("\nmaxClientCnxns=7");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"s3cr3t", "dataLogDir=/a # s3cr3t", "console.links=1=https://a/s3cr3t/"})
     void theFileIsShownWithoutFreeText(String line) {
-        assertThat(new ReadConfig(directory).lines(line).loaded().file()).doesNotContain("s3cr3t");
+        assertThat(new ReadConfig(directory).lines(line).loaded().config().origin().text())
+                .doesNotContain("s3cr3t");
     }
 
     @Test
@@ -54,7 +56,8 @@ class SecretsTest {
                 ssl.keyStore.location=/run/secrets/k.p12
                 ssl.keyStore.passwordPath=/run/password
                 """;
-        assertThat(new ReadConfig(directory).lines(text).loaded().file()).endsWith(text);
+        assertThat(new ReadConfig(directory).lines(text).loaded().config().origin().text())
+                .endsWith(text);
     }
 
     @Test

@@ -87,7 +87,7 @@ class ZooCfgTest {
                         "zookeeper.sasl.client=true",
                         "zookeeper.sslQuorum=true",
                         "zookeeper.some.client=x");
-        assertThat(reading.config()).isEqualTo(reading().config());
+        assertThat(reading.withoutOrigin()).isEqualTo(reading().withoutOrigin());
         assertThat(reading.warnings())
                 .hasSize(6)
                 .contains(
@@ -134,7 +134,7 @@ class ZooCfgTest {
             })
     void keysOfOldManualsAndImagesAreTakenWithoutEffect(String line) {
         ReadConfig reading = reading(line);
-        assertThat(reading.config()).isEqualTo(reading().config());
+        assertThat(reading.withoutOrigin()).isEqualTo(reading().withoutOrigin());
         assertThat(reading.warnings()).singleElement().asString().contains(" has no effect: ");
     }
 
@@ -160,7 +160,7 @@ class ZooCfgTest {
                         "To start anyway, with a warning for each such line, set"
                                 + " ZABRA_SET_CONFIG_STRICT=false");
         reading.env("ZABRA_SET_CONFIG_STRICT", "false");
-        assertThat(reading.config()).isEqualTo(reading().config());
+        assertThat(reading.withoutOrigin()).isEqualTo(reading().withoutOrigin());
         assertThat(reading.warnings()).hasSize(4).allMatch(line -> line.contains("unknown key"));
         assertThat(reading("config.strict=false", "ticktime=4000").warnings()).hasSize(1);
     }
@@ -239,7 +239,7 @@ class ZooCfgTest {
                         .property("zookeeper.dynamicConfigFile", "/no/such")
                         .property("zookeeper.dataDir", "/other");
 
-        assertThat(reading.config()).isEqualTo(reading().config());
+        assertThat(reading.withoutOrigin()).isEqualTo(reading().withoutOrigin());
         assertThat(reading.warnings())
                 .hasSize(3)
                 .contains(

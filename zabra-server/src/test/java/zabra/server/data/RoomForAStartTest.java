@@ -43,7 +43,7 @@ final class RoomForAStartTest {
                         home.resolve("zoo.cfg"),
                         List.of("dataDir=" + home, "clientPort=2181", line));
         ServerConfig config =
-                ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).withFile();
+                ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config();
         Path snapshots = Files.createDirectories(config.dirs().snapshotFiles());
         for (int zxid = 1; zxid <= 3; zxid++) {
             Files.createFile(snapshots.resolve("snapshot." + zxid));

@@ -61,7 +61,7 @@ public final class TrainedMembers {
                 ServerConfig config =
                         ConfigReader.ofThisProcess()
                                 .read(Path.of(directory, "zoo.cfg"), OVERRIDES)
-                                .withFile();
+                                .config();
                 config.dirs().create();
                 members.add(ZabraServer.start(config));
             } catch (ConfigException e) {

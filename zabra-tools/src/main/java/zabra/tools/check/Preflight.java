@@ -106,10 +106,7 @@ public final class Preflight {
             Optional<OwnerProcess> occupant = OwnerProcess.of(dirs);
             ServerConfig config =
                     StartCheck.check(
-                            loaded.get().withFile(),
-                            stateOf(occupant),
-                            offline,
-                            report.about(file));
+                            loaded.get().config(), stateOf(occupant), offline, report.about(file));
             PortCheck.check(config, occupant, wait.isPositive(), report.about(file));
             OpenFilesCheck.check(occupant, config.connections().totalMax())
                     .ifPresent(report.about("the environment")::add);

@@ -195,7 +195,10 @@ public final class ClientSettings {
                         List.of(),
                         ClientAuth.NONE,
                         NameRules.UNCHECKED,
-                        TlsOptions.Revocation.UNCHECKED));
+                        TlsOptions.Revocation.UNCHECKED,
+                        Optional.empty(),
+                        Optional.empty(),
+                        TlsOptions.Provider.JDK));
     }
 
     private Optional<StoreOptions> trusted() throws IOException {

@@ -205,7 +205,7 @@ public record MembershipChange(
                         .map(at -> new Member.Endpoint(at.host(), 1, 2))
                         .distinct()
                         .toList();
-        return new Member(sid, unused, Role.OBSERVER, Optional.empty());
+        return new Member(sid, unused, Role.OBSERVER, Optional.empty(), Optional.empty());
     }
 
     /** The same change, which also removes this observer. */

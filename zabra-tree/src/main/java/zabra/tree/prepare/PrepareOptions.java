@@ -21,7 +21,8 @@ public record PrepareOptions(
     /** What a reader takes by default: the largest frame (0xfffff) and as much on top. */
     public static final int TXN_BYTES_MAX_DEFAULT = 2 * 0xfffff;
 
-    public static final PrepareOptions DEFAULT = new PrepareOptions(false, false, true, true);
+    public static final PrepareOptions DEFAULT =
+            new PrepareOptions(false, false, true, true, false, TXN_BYTES_MAX_DEFAULT);
 
     /** A copy whose transactions are not longer than that. */
     public PrepareOptions limitedTo(long bytes) {
@@ -32,14 +33,5 @@ public record PrepareOptions(
                 closeSessionPaths,
                 reconfig,
                 (int) Math.min(txnBytesMax, bytes));
-    }
-
-    /** Without reconfiguration, and with the default size limit. */
-    public PrepareOptions(
-            boolean extendedTypes,
-            boolean enforceQuota,
-            boolean digest,
-            boolean closeSessionPaths) {
-        this(extendedTypes, enforceQuota, digest, closeSessionPaths, false, TXN_BYTES_MAX_DEFAULT);
     }
 }

@@ -19,7 +19,10 @@ class PreparerChangeTest {
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
     private static final byte[] DATA = {1, 2, 3};
 
-    private final Leader leader = new Leader(new PrepareOptions(true, false, true, true));
+    private final Leader leader =
+            new Leader(
+                    new PrepareOptions(
+                            true, false, true, true, false, PrepareOptions.TXN_BYTES_MAX_DEFAULT));
 
     private ErrorCode setAcl(String path, List<Acl> acl, int version) {
         return leader.ask(OpCode.SET_ACL, Bodies.setAcl(path, acl, version));

@@ -19,7 +19,10 @@ class PreparerCreateTest {
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));
     private static final List<Acl> BAD_ACL = List.of(new Acl(31, new Id("sasl", "x")));
 
-    private final Leader leader = new Leader(new PrepareOptions(true, false, true, true));
+    private final Leader leader =
+            new Leader(
+                    new PrepareOptions(
+                            true, false, true, true, false, PrepareOptions.TXN_BYTES_MAX_DEFAULT));
 
     private ErrorCode create(OpCode op, String path, List<Acl> acl, int flags) {
         return leader.ask(op, Bodies.create(path, Leader.NO_DATA, acl, flags));

@@ -17,7 +17,9 @@ import zabra.protocol.txn.Txn;
 
 /** What is prepared is what the tree becomes: the digests say so after every transaction. */
 class PreparerDigestTest {
-    private static final PrepareOptions OPTIONS = new PrepareOptions(true, false, true, true);
+    private static final PrepareOptions OPTIONS =
+            new PrepareOptions(
+                    true, false, true, true, false, PrepareOptions.TXN_BYTES_MAX_DEFAULT);
     private static final String[] NAMES = {"a", "b", "ü", "zookeeper"};
 
     @Test

@@ -21,7 +21,10 @@ import zabra.protocol.txn.Txn;
 class PreparerMultiTest {
     private static final Txn ROLLED_BACK = Txn.Failed.of(ErrorCode.RUNTIMEINCONSISTENCY);
 
-    private final Leader leader = new Leader(new PrepareOptions(true, false, true, true));
+    private final Leader leader =
+            new Leader(
+                    new PrepareOptions(
+                            true, false, true, true, false, PrepareOptions.TXN_BYTES_MAX_DEFAULT));
 
     private ErrorCode whole(Bodies.Part... parts) {
         return leader.ask(OpCode.MULTI, Bodies.multi(List.of(parts)));

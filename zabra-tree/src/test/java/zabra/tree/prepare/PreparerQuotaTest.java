@@ -20,7 +20,10 @@ import zabra.tree.TreeListener;
 class PreparerQuotaTest {
     private static final String LIMITS = "/zookeeper/quota/q/zookeeper_limits";
 
-    private final Leader leader = new Leader(new PrepareOptions(false, true, true, true));
+    private final Leader leader =
+            new Leader(
+                    new PrepareOptions(
+                            false, true, true, true, false, PrepareOptions.TXN_BYTES_MAX_DEFAULT));
 
     @BeforeEach
     void limitedToTwoZnodesAndTenBytes() {
@@ -72,7 +75,15 @@ class PreparerQuotaTest {
 
     @Test
     void withoutMemoryForMoreNothingGrows() {
-        Leader plain = new Leader(new PrepareOptions(false, false, true, true));
+        Leader plain =
+                new Leader(
+                        new PrepareOptions(
+                                false,
+                                false,
+                                true,
+                                true,
+                                false,
+                                PrepareOptions.TXN_BYTES_MAX_DEFAULT));
         plain.given("/a");
         plain.full = true;
         assertThat(plain.ask(OpCode.CREATE, Bodies.create("/b", new byte[1], Acl.OPEN, 0)))

@@ -108,7 +108,15 @@ class PreparerSessionTest {
 
     @Test
     void closingMayLeaveThePathsOut() {
-        Leader silent = new Leader(new PrepareOptions(false, false, true, false));
+        Leader silent =
+                new Leader(
+                        new PrepareOptions(
+                                false,
+                                false,
+                                true,
+                                false,
+                                false,
+                                PrepareOptions.TXN_BYTES_MAX_DEFAULT));
         silent.given("/e", Acl.OPEN, 1);
         Prepared prepared = silent.prepareFrom(null, OpCode.CLOSE_SESSION, new byte[0]);
         assertThat(prepared.txn().txn()).isEqualTo(new Txn.CloseSession(null));

@@ -134,7 +134,7 @@ final class ReloadUnderLoadTest extends LatchedEnsemble {
                 .lines()
                 .filter(line ->
                         line.matches(
-                                ".*zabra\\..*\\.(ServerConfig|ConfigSource|Settings|Reload|RequestLimits|NettyDialer)"))
+                                ".*zabra\\..*\\.(ServerConfig|ConfigOrigin|Settings|Reload|RequestLimits|NettyDialer)"))
                 .map(line -> Integer.valueOf(line.strip().split(" +", -1)[1]))
                 .toList();
     }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.admin.reports.Diagnostics;
-import zabra.server.config.ConfigSource;
 import zabra.server.config.Secrets;
 import zabra.server.config.ServerConfig;
 import zabra.server.telemetry.status.ServerVersion;
@@ -36,7 +35,7 @@ public final class StartSettings {
         runtime.put("processors", Integer.toString(Runtime.getRuntime().availableProcessors()));
         runtime.put("heapBytesMax", Long.toString(Runtime.getRuntime().maxMemory()));
         return new Diagnostics.Settings(
-                config.monitor().source().map(ConfigSource::applied).orElse(List.of()).stream()
+                config.origin().applied().stream()
                         .map(each ->
                                 new Diagnostics.Setting(
                                         each.key(),

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import zabra.admin.reports.KeyChange;
 import zabra.server.config.ConfigChange;
 import zabra.server.config.ConfigException;
+import zabra.server.config.ConfigOrigin;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
@@ -27,16 +28,13 @@ record ReloadPlan(
     /** Fails if a file is wrong, or if the server would not start with the files. */
     static ReloadPlan read(StartInputs present, NextStart start)
             throws IOException, ConfigException {
-        LoadedConfig loaded =
-                present.config()
-                        .monitor()
-                        .source()
-                        .filter(source -> source.isRepeatable() && source.file().isPresent())
-                        .orElseThrow(() ->
-                                new IOException(
-                                        "This server has not read its settings from a file. Restart"
-                                                + " the server to change them."))
-                        .readAgain();
+        ConfigOrigin origin = present.config().origin();
+        if (!origin.isRepeatable() || origin.file().isEmpty()) {
+            throw new IOException(
+                    "This server has not read its settings from a file. Restart the server to"
+                            + " change them.");
+        }
+        LoadedConfig loaded = origin.readAgain();
         ConfigChange change = new ConfigChange(present.config(), loaded);
         ServerConfig next = change.merge();
         List<KeyChange> changes =
@@ -51,7 +49,8 @@ record ReloadPlan(
                             + " could connect.");
         }
         boolean looksCut =
-                !loaded.file().endsWith("\n") && changes.stream().anyMatch(ReloadPlan::losesText);
+                !loaded.config().origin().text().endsWith("\n")
+                        && changes.stream().anyMatch(ReloadPlan::losesText);
         StartInputs inputs = new StartInputs(next, logins, FutureMembers.in(loaded.config(), next));
         changes.addAll(FutureMembers.changes(present, inputs));
         UserReport users = new UserReport(present, inputs);

@@ -16,7 +16,6 @@ import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.protocol.Id;
 import zabra.server.config.ConfigException;
-import zabra.server.config.ConfigSource;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.Loggers;
 import zabra.server.selfcheck.forecast.Forecast;
@@ -219,9 +218,8 @@ public final class Reloader {
 
     private String file() {
         return present.get()
-                .monitor()
-                .source()
-                .flatMap(ConfigSource::file)
+                .origin()
+                .file()
                 .map(path -> path.toAbsolutePath().toString())
                 .orElse("");
     }

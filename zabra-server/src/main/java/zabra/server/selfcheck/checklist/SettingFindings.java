@@ -46,8 +46,7 @@ final class SettingFindings {
                             "Only the servers' own user can see or limit clients. The console has"
                                     + " no administrator."));
         }
-        config.monitor().source().stream()
-                .flatMap(source -> source.dangers().stream())
+        config.origin().dangers().stream()
                 .limit(IGNORED_MAX)
                 .map(warning -> warning.endsWith("?") ? warning : warning + ".")
                 .forEach(text -> found.add(FindingKind.SETTING_IGNORED.found(text)));

@@ -13,7 +13,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import zabra.admin.reports.NextFlags;
 import zabra.server.config.ConfigException;
-import zabra.server.config.ConfigSource;
+import zabra.server.config.ConfigOrigin;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
@@ -45,7 +45,7 @@ public final class NextProcess {
 
     /** Call it before the server loads its data, so that an edit during the start counts. */
     public NextProcess(ServerConfig started) {
-        config = started.monitor().source().flatMap(ConfigSource::file);
+        config = started.origin().file();
         atStart = new State(StartFiles.environment(config), ProgramFiles.read());
         copiedJars = new CopiedJars(atStart.program);
     }
@@ -141,7 +141,7 @@ public final class NextProcess {
         }
 
         /** Reads the configuration as the next process would, as far as its flags are known. */
-        LoadedConfig read(ConfigSource source) throws ConfigException {
+        LoadedConfig read(ConfigOrigin source) throws ConfigException {
             if (otherFlags().isEmpty()) {
                 return source.readAgain();
             }

@@ -25,7 +25,6 @@ import zabra.network.sasl.UsersDirectory;
 import zabra.network.tls.Certificates;
 import zabra.server.config.ConfigChange;
 import zabra.server.config.ConfigException;
-import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.Proof;
@@ -72,8 +71,6 @@ public final class NextStart {
     private final Certificates certificates;
     private final ChangeProofs proofs;
 
-    private final Optional<ConfigSource> source;
-
     // As the start has found them.
     private final List<Optional<Object>> directories;
     private final NextProcess process;
@@ -98,7 +95,7 @@ public final class NextStart {
         this.status = status;
         this.storage = storage;
         this.certificates = certificates;
-        source = running.monitor().source();
+
         directories =
                 List.of(
                         identity(running.dirs().snapshotFiles()),
@@ -185,9 +182,9 @@ public final class NextStart {
         Set<String> live = new TreeSet<>();
         ServerConfig next = running;
         boolean awaitsFlags = false;
-        if (source.filter(ConfigSource::isRepeatable).isPresent()) {
+        if (running.origin().isRepeatable()) {
             try {
-                LoadedConfig loaded = files.read(source.get());
+                LoadedConfig loaded = files.read(running.origin());
                 next = loaded.config();
                 ConfigChange change = new ConfigChange(now.config(), loaded);
                 changed.putAll(change.proofs());
@@ -200,7 +197,7 @@ public final class NextStart {
                 found.add(unknownIfFlagsChanged(e, files));
                 awaitsFlags = true;
             }
-        } else if (source.isPresent()) {
+        } else if (running.origin().file().isPresent()) {
             found.add(
                     Findings.restartUnknown(
                             "its configuration has come through a pipe", "Start it with a file."));

@@ -23,7 +23,7 @@ import zabra.peer.port.Clock;
 import zabra.peer.stats.LaneStats;
 import zabra.protocol.Acl;
 import zabra.protocol.HeapBytes;
-import zabra.server.config.ConfigSource;
+import zabra.server.config.ConfigOrigin;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.data.DataFiles;
 import zabra.server.run.DiskStats;
@@ -230,7 +230,7 @@ public final class LiveServerStatus implements ServerStatus {
     @Override
     public void change(String key, Number value, UnaryOperator<RuntimeLimits> change) {
         config.change(now ->
-                ConfigSource.noteJmx(
+                ConfigOrigin.noteJmx(
                         ConfiguredLimits.put(change.apply(ConfiguredLimits.of(now)), now),
                         key,
                         value.toString()));

@@ -8,7 +8,6 @@ import zabra.network.sasl.QuorumSaslOptions;
 import zabra.network.tls.ClientAuth;
 import zabra.peer.network.JoinRule;
 import zabra.server.config.ConfigException;
-import zabra.server.config.ConfigSource;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
@@ -30,7 +29,7 @@ public final class JoinSettings {
         if (ports.listedOnly()) {
             return JoinRule.LISTED_ADDRESSES;
         }
-        boolean chosen = config.monitor().source().filter(ConfigSource::hasMemberAdmit).isPresent();
+        boolean chosen = config.origin().hasMemberAdmit();
         return config.auth().enforceEnabled() && !chosen && !requiresLogin(ports)
                 ? JoinRule.LISTED_NUMBERS
                 : JoinRule.ANY;
@@ -69,12 +68,11 @@ public final class JoinSettings {
 
     /** Reads the file again. Empty if that fails, because somebody may still be writing. */
     static Optional<List<Member>> readFutureMembers(ServerConfig running) {
-        Optional<ConfigSource> source =
-                running.monitor().source().filter(ConfigSource::isRepeatable);
+
         try {
-            return source.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(futureMembers(source.get().readAgain().config(), running));
+            return running.origin().isRepeatable()
+                    ? Optional.of(futureMembers(running.origin().readAgain().config(), running))
+                    : Optional.empty();
         } catch (ConfigException e) {
             return Optional.empty();
         }

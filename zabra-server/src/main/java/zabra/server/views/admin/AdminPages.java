@@ -33,6 +33,7 @@ public final class AdminPages implements HttpPage {
     private static final int WRONG_METHOD = 405;
 
     private final AdminConfig config;
+    private final String configText;
     private final ServerStatus status;
     private final AtomicLong traceMask;
     private final AdminAccess access;
@@ -56,6 +57,7 @@ public final class AdminPages implements HttpPage {
             Optional<Supplier<Map<String, Integer>>> spread,
             AuditLog audit) {
         this.config = config.http().admin();
+        this.configText = config.origin().text();
         this.status = status;
         this.traceMask = traceMask;
         this.access = access;
@@ -166,7 +168,7 @@ public final class AdminPages implements HttpPage {
             case ENVIRONMENT -> JvmEnvironment.environment(status);
             case GET_TRACE_MASK -> Map.of("tracemask", traceMask.get());
             case HASH -> server.hash();
-            case INITIAL_CONFIGURATION -> Map.of("initial_configuration", config.file());
+            case INITIAL_CONFIGURATION -> Map.of("initial_configuration", configText);
             case IS_READ_ONLY -> Map.of("read_only", status.isReadOnly());
             case LAST_SNAPSHOT -> server.lastSnapshot();
             case LOG_LEVELS -> Map.of("log_levels", LogLevels.own());

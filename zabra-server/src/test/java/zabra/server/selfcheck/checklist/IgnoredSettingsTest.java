@@ -60,7 +60,7 @@ final class IgnoredSettingsTest {
         Path file = Files.write(directory.resolve("zoo.cfg"), lines);
         LoadedConfig loaded = ConfigReader.of(Map.of(), flags).read(file, List.of());
         List<String> shown =
-                SettingFindings.check(loaded.withFile()).stream()
+                SettingFindings.check(loaded.config()).stream()
                         .filter(found -> found.is(FindingKind.SETTING_IGNORED))
                         .map(Finding::text)
                         .toList();

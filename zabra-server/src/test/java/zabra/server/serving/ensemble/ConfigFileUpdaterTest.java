@@ -27,7 +27,7 @@ final class ConfigFileUpdaterTest {
         EnsembleConfig ensemble =
                 ConfigReader.ofThisProcess()
                         .read(file, List.of())
-                        .withFile()
+                        .config()
                         .ensemble()
                         .orElseThrow();
         ConfigFileUpdater updater = new ConfigFileUpdater(ensemble, file);

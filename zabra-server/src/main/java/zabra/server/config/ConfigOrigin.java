@@ -17,7 +17,7 @@ import zabra.network.client.ClientPortOptions;
 import zabra.server.config.ConfigKey.Applied;
 
 /** Where a configuration has come from, so that a running server can read it again. Immutable. */
-public final class ConfigSource {
+public final class ConfigOrigin {
     /** The name of a change in any of the keys {@code authProvider.…}. */
     static final String AUTH_PROVIDERS = "authProvider";
 
@@ -46,8 +46,12 @@ public final class ConfigSource {
             Map<String, String> mistakes,
             Map<String, ConfigWarning> warnings) {}
 
+    /** The origin of a configuration that a program has made: no file, and no key. */
+    public static final ConfigOrigin NONE = new ConfigOrigin();
+
     private final ConfigReader reader;
     private final Optional<Path> file;
+    private final String text;
     private final boolean repeatable;
     private final List<String> overrides;
     private final List<AppliedSetting> applied;
@@ -56,15 +60,29 @@ public final class ConfigSource {
     final Reading reading;
     private final Map<String, Object> derived = new TreeMap<>();
 
-    ConfigSource(
+    private ConfigOrigin() {
+        reader = ConfigReader.of(Map.of(), new Properties());
+        file = Optional.empty();
+        text = "";
+        repeatable = false;
+        overrides = List.of();
+        applied = List.of();
+        given = Map.of();
+        families = new IndexedKeys(new Settings());
+        reading = new Reading(Map.of(), Map.of(), Map.of());
+    }
+
+    ConfigOrigin(
             ConfigReader reader,
             Path file,
+            String text,
             List<String> overrides,
             Settings settings,
             IndexedKeys families,
             ServerConfig config) {
         this.reader = reader;
         this.file = Optional.ofNullable(file);
+        this.text = text;
         this.overrides = List.copyOf(overrides);
         repeatable = file == null || Files.isRegularFile(file);
         applied = settings.applied();
@@ -81,10 +99,11 @@ public final class ConfigSource {
         derived.put("secureClientPort", address(config.tls().securePort()));
     }
 
-    /** The same source after a change of live keys. */
-    ConfigSource(ConfigSource before, Settings settings, IndexedKeys families, Reading reading) {
+    /** The same origin after a change of live keys. */
+    ConfigOrigin(ConfigOrigin before, Settings settings, IndexedKeys families, Reading reading) {
         reader = before.reader;
         file = before.file;
+        text = before.text;
         overrides = before.overrides;
         repeatable = before.repeatable;
         applied = settings.applied();
@@ -97,19 +116,13 @@ public final class ConfigSource {
 
     /** Records that JMX has set a key of this configuration, so that a reload lists the key. */
     public static ServerConfig noteJmx(ServerConfig config, String key, String value) {
-        return config.withMonitor(
-                config.monitor()
-                        .withSource(
-                                config.monitor()
-                                        .source()
-                                        .map(source ->
-                                                source.with(new RawSetting(key, value, "JMX")))));
+        return config.withOrigin(config.origin().with(new RawSetting(key, value, "JMX")));
     }
 
-    private ConfigSource with(RawSetting value) {
+    private ConfigOrigin with(RawSetting value) {
         Settings settings = settings();
         settings.put(KeyCatalog.inFile(value.name()), value);
-        return new ConfigSource(this, settings, families, reading);
+        return new ConfigOrigin(this, settings, families, reading);
     }
 
     /** The value of {@code config.watch}. */
@@ -135,6 +148,16 @@ public final class ConfigSource {
         return file;
     }
 
+    /** The text of the file at the start, without secrets; empty if there was no file. */
+    public String text() {
+        return text;
+    }
+
+    /** What an operator should know, one line each, in the order of the settings. */
+    public List<String> warnings() {
+        return List.copyOf(reading.warnings().keySet());
+    }
+
     /** The keys that were given and take effect, without secrets. */
     public List<AppliedSetting> applied() {
         return applied;
@@ -142,10 +165,10 @@ public final class ConfigSource {
 
     /** The warnings of ignored settings with which more clients get in, or less is recorded. */
     public List<String> dangers() {
-        return reading.warnings().keySet().stream().filter(Danger::begins).toList();
+        return warnings().stream().filter(Danger::begins).toList();
     }
 
-    /** False for a pipe. */
+    /** False for a pipe, and for {@link #NONE}. */
     public boolean isRepeatable() {
         return repeatable;
     }
@@ -164,12 +187,12 @@ public final class ConfigSource {
     /**
      * The keys that have another value in a later reading. It does not compare the server lines.
      */
-    public Set<String> changedKeys(ConfigSource later) {
+    public Set<String> changedKeys(ConfigOrigin later) {
         Set<String> changed = new TreeSet<>();
         Stream.concat(given.keySet().stream(), later.given.keySet().stream())
                 .forEach(key -> {
                     if (key instanceof Applied<?> known
-                            && !text(key).equals(later.text(key))
+                            && !written(key).equals(later.written(key))
                             && (!Objects.equals(value(known), later.value(known))
                                     || (COUNTS_IF_SET.contains(key)
                                             && given.containsKey(key)
@@ -185,7 +208,7 @@ public final class ConfigSource {
     }
 
     /** What proves the change of one of the {@link #changedKeys}. */
-    public Set<Proof> proofsOf(String name, ConfigSource later) {
+    public Set<Proof> proofsOf(String name, ConfigOrigin later) {
         // A server may gain schemes and super users. Nothing shows who needs a removed one.
         if (derived.get(name) instanceof Set<?> some
                 && !Direction.MORE.includes(some, later.derived.get(name))) {
@@ -216,7 +239,7 @@ public final class ConfigSource {
         return schemes.keySet();
     }
 
-    private Optional<String> text(ConfigKey key) {
+    private Optional<String> written(ConfigKey key) {
         return Optional.ofNullable(given.get(key)).map(RawSetting::value);
     }
 
