@@ -12,8 +12,7 @@ import software.amazon.awssdk.services.sts.endpoints.StsEndpointProvider;
 
 /** Finds the addresses of a bucket and of its STS, with the SDK's rules. It sends no request. */
 final class BucketAddress {
-    static final String USUAL_REGION = "us-east-1";
-
+    private static final String USUAL_REGION = "us-east-1";
     private static final String REGION = "[^\\s/,]+";
     private static final String A_REGION = "the name of a region, such as eu-west-1";
 
@@ -26,7 +25,7 @@ final class BucketAddress {
 
     BucketAddress(Variables variables, Profile files, Consumer<String> notes) throws IOException {
         this.variables = variables;
-        // AWS's tools prefer the second. That would move a backup of Zabra 0.2.0 to another store.
+        // AWS's tools prefer the second. That would move an existing backup to another store.
         Optional<Endpoint> given = variables.endpoint("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3");
         profile = given.isPresent() ? ifReadable(files) : files.settings();
         named = given.isPresent() ? given : profile.endpoint("s3.endpoint_url", "endpoint_url");

@@ -3,10 +3,8 @@ package zabra.tools.s3.sdk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
@@ -18,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import zabra.peer.access.Network;
 
 /** Chooses a proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. */
 final class Proxies {
@@ -86,23 +85,15 @@ final class Proxies {
             return true;
         }
         return server.isAddress()
-                ? contains(entry, server.host())
+                ? network(entry)
+                        .flatMap(range -> network(server.host()).filter(range::contains))
+                        .isPresent()
                 : !name.isEmpty() && server.host().endsWith("." + name);
     }
 
-    /** Whether an address, or a range such as 10.0.0.0/8, contains the address. */
-    private static boolean contains(String range, String address) {
-        String[] parts = range.split("/", 2);
-        try {
-            byte[] network = InetAddress.ofLiteral(parts[0]).getAddress();
-            byte[] host = InetAddress.ofLiteral(address).getAddress();
-            int free = parts.length == 1 ? 0 : 8 * network.length - Integer.parseInt(parts[1]);
-            return network.length == host.length
-                    && new BigInteger(1, network).xor(new BigInteger(1, host)).bitLength() <= free;
-        } catch (IllegalArgumentException e) {
-            // The entry is a name.
-            return false;
-        }
+    /** Reads an address, or a range such as 10.0.0.0/8. Empty for a name. */
+    private static Optional<Network> network(String text) {
+        return Network.parse(text.replaceAll("[\\[\\]]", ""));
     }
 
     /** Java reuses a connection only for the same instance. */

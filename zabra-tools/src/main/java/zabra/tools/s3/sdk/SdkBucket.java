@@ -6,15 +6,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import software.amazon.awssdk.core.exception.RetryableException;
@@ -45,17 +41,17 @@ final class SdkBucket implements Bucket {
     private final Retries retries;
     private final Keys keys;
     private final PutObjectRequest upload;
-    private final Map<Route, S3Client> clients = new ConcurrentHashMap<>();
+    private final Route route;
+    private final Failures failures;
+    private S3Client client;
 
-    /** The first route that works is the only one from then on. */
-    private volatile List<Route> routes;
-
-    SdkBucket(String name, List<Route> routes, Keys keys, Variables variables, Retries retries)
+    SdkBucket(String name, Route route, Keys keys, Variables variables, Retries retries)
             throws IOException {
         this.name = name;
-        this.routes = routes;
+        this.route = route;
         this.keys = keys;
         this.retries = retries;
+        failures = new Failures(route.transport().toString(), route.region(), keys::secrets);
         Optional<String> kmsKey =
                 variables.matching("\\p{Graph}+", "the ID or ARN of a key", "ZABRA_S3_SSE_KMS_KEY");
         Optional<String> method =
@@ -83,7 +79,7 @@ final class SdkBucket implements Bucket {
             if (!isListing(page, prefix, token)) {
                 throw new IOException(
                         "%s: the answer of %s is no listing"
-                                .formatted(describe(prefix), routes.getFirst().transport()));
+                                .formatted(describe(prefix), route.transport()));
             }
             for (S3Object object : page.contents()) {
                 visitor.visit(
@@ -163,73 +159,31 @@ final class SdkBucket implements Bucket {
         return "s3://" + name + "/" + key;
     }
 
-    /** If no route works, the failure of the first one counts. */
     private <T> T send(String key, Function<S3Client, T> request) throws IOException {
-        List<Route> left = routes;
-        Route best = left.getFirst();
-        Throwable first = null;
-        for (Route route : left) {
-            try {
-                T result =
-                        call(
-                                key,
-                                route,
-                                left.size() == 1 ? retries.limit() : Duration.ZERO,
-                                request);
-                settle(route, best, first);
-                return result;
-            } catch (ExecutionException e) {
-                if (Failures.code(e.getCause()).equals("NoSuchKey")) {
-                    settle(route, best, first);
-                    throw failure(key, route, e.getCause());
-                }
-                first = first == null ? e.getCause() : first;
-            }
-        }
-        if (left.size() == 1 || retries.limit().isZero() || !Failures.isOutage(first)) {
-            throw failure(key, best, first);
-        }
         try {
-            T result = call(key, best, retries.limit(), request);
-            settle(best, best, null);
-            return result;
+            return new Call(describe(key), retries, retries.limit(), failures::text)
+                    .run(() -> request.apply(client()));
         } catch (ExecutionException e) {
-            throw failure(key, best, e.getCause());
+            throw failure(key, e.getCause());
         }
     }
 
-    private <T> T call(String key, Route route, Duration limit, Function<S3Client, T> request)
-            throws IOException, ExecutionException {
-        return new Call(describe(key), retries, limit, failures(route)::text)
-                .run(() -> request.apply(clients.computeIfAbsent(route, _ -> route.client(keys))));
-    }
-
-    private void settle(Route route, Route best, Throwable failureOfBest) {
-        routes = List.of(route);
-        if (failureOfBest != null) {
-            retries.notes()
-                    .accept(
-                            "The store is used at %s with the region %s. With the region %s: %s"
-                                    .formatted(
-                                            route.transport(),
-                                            route.region(),
-                                            best.region(),
-                                            failures(best).text(failureOfBest)));
+    /** Builds the client in the thread of a {@link Call}, whose class loader finds the SDK. */
+    private synchronized S3Client client() {
+        if (client == null) {
+            client = route.client(keys);
         }
-    }
-
-    private Failures failures(Route route) {
-        return new Failures(route.transport().toString(), route.region(), keys::secrets);
+        return client;
     }
 
     /** The result has no cause, because a cause can quote a secret. */
-    private IOException failure(String key, Route route, Throwable failure) {
+    private IOException failure(String key, Throwable failure) {
         String code = Failures.code(failure);
         // A 404 with another code, or from a proxy, says nothing about the object.
         if (code.equals("NoSuchKey")) {
             return new NoSuchFileException(describe(key), null, "no such object (NoSuchKey)");
         }
-        String reason = failures(route).text(failure);
+        String reason = failures.text(failure);
         return ABOUT_ONE_OBJECT.contains(code)
                 ? new AccessDeniedException(describe(key), null, reason)
                 : new IOException(describe(key) + ": " + reason);

@@ -1,7 +1,6 @@
 package zabra.tools.s3.sdk;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import zabra.tools.s3.Bucket;
 import zabra.tools.s3.Retries;
@@ -14,9 +13,8 @@ public final class SdkOpener implements Bucket.Opener {
         Variables variables = new Variables(environment);
         Profile profile = new Profile(variables);
         BucketAddress address = new BucketAddress(variables, profile, retries.notes());
-        List<Route> routes =
-                Route.all(address.of(name), address.region(), variables, retries.notes());
+        Route route = new Route(Transport.to(address.of(name), variables), address.region());
         Keys keys = new Keys(variables, profile, address, retries);
-        return new SdkBucket(name, routes, keys, variables, retries);
+        return new SdkBucket(name, route, keys, variables, retries);
     }
 }

@@ -31,22 +31,14 @@ record Transport(
     private static final int CONNECT_MILLIS = 5_000;
 
     static Transport to(Endpoint server, Variables variables) throws IOException {
-        return direct(server, variables).through(Proxies.choose(server, variables));
-    }
-
-    /** It ignores the proxy variables. */
-    static Transport direct(Endpoint server, Variables variables) throws IOException {
         Optional<String> bundle = variables.get("AWS_CA_BUNDLE").filter(_ -> server.isSecure());
         Optional<SSLSocketFactory> tls = Optional.empty();
         if (bundle.isPresent()) {
             StoreOptions authorities = StoreOptions.of("AWS_CA_BUNDLE", Path.of(bundle.get()));
             tls = Optional.of(TlsContext.anonymous(Optional.of(authorities)).getSocketFactory());
         }
-        return new Transport(server, tls, Optional.empty(), Duration.ofSeconds(30));
-    }
-
-    Transport through(Optional<Proxies.Choice> choice) {
-        return new Transport(endpoint, tls, choice, timeout);
+        return new Transport(
+                server, tls, Proxies.choose(server, variables), Duration.ofSeconds(30));
     }
 
     SdkHttpClient client() {

@@ -156,15 +156,13 @@ final class BucketTest extends WithFakeS3 {
     }
 
     @Test
-    void takesTheRegionOfAProfileButAlsoWorksWithoutIt() throws IOException {
+    void takesTheRegionOfAProfile() throws IOException {
         Files.writeString(
                 Files.createDirectory(home.resolve(".aws")).resolve("config"),
                 "[default]\nregion = my_zone\n");
         s3.region = "my_zone";
         open().put("k", BYTES);
         assertThat(s3.seen).hasSize(1);
-        s3.region = "us-east-1";
-        assertThat(open().get("k")).isEqualTo(BYTES);
     }
 
     @Test
@@ -234,25 +232,17 @@ final class BucketTest extends WithFakeS3 {
     }
 
     @Test
-    void aRegionForOtherProgramsDoesNotBreakWhatTheLastReleaseDid() throws IOException {
+    void aRefusedRequestTakesNoOtherRoute() {
         environment.put("AWS_DEFAULT_REGION", "eu-west-1");
-        Bucket bucket = open();
-        bucket.put("k", BYTES);
-        assertThat(bucket.get("k")).isEqualTo(BYTES);
-        assertThat(s3.seen).hasSize(3);
-        assertThat(notes).singleElement().asString().contains("with the region us-east-1");
+        assertThatThrownBy(() -> open().put("k", BYTES)).isInstanceOf(IOException.class);
+        assertThat(s3.seen).hasSize(1);
     }
 
     /** It sends no request. */
     @Test
-    void neitherDoesAProxyThatZabraCannotUse() throws IOException {
+    void aProxyThatZabraCannotUseIsNotIgnored() {
         environment.put("AWS_ENDPOINT_URL", "http://store.test");
         environment.put("HTTP_PROXY", "socks5://user:secret@proxy.test");
-        open();
-        assertThat(notes)
-                .singleElement()
-                .asString()
-                .contains("HTTP_PROXY must")
-                .doesNotContain("secret");
+        assertThatThrownBy(this::open).hasMessageStartingWith("HTTP_PROXY must have the form");
     }
 }

@@ -140,20 +140,6 @@ AWS_ENDPOINT_URL=https://s.test AWS_ENDPOINT_URL_STS=https://t.test, https://t.t
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "AWS_ENDPOINT_URL=http://s.test AWS_ACCESS_KEY_ID=id, proxy direct",
-        "AWS_ENDPOINT_URL=http://s.test, proxy",
-        "AWS_ENDPOINT_URL_S3=http://s.test AWS_ACCESS_KEY_ID=id, proxy"
-    })
-    void onlyTheSettingsOfTheLastReleaseDoWithoutAProxyThatFails(String text, String expected)
-            throws IOException {
-        Variables variables = variables("HTTP_PROXY=p.test " + text);
-        assertThat(Route.all(address(variables).of("b"), "us-east-1", variables, notes::add))
-                .map(route -> route.transport().proxy().isPresent() ? "proxy" : "direct")
-                .containsExactly(expected.split(" ", -1));
-    }
-
-    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
@@ -169,6 +155,7 @@ http://a.s.test:90 | HTTP_PROXY=p.test NO_PROXY=s.test:90             |
 http://a.s.test    | HTTP_PROXY=p.test NO_PROXY=s.test:90             | http://p.test
 http://as.test     | HTTP_PROXY=p.test NO_PROXY=s.test,               | http://p.test
 http://192.0.2.127 | HTTP_PROXY=p.test NO_PROXY=192.0.2.0/25          |
+http://[2001:db8::1] | HTTP_PROXY=p.test NO_PROXY=2001:db8::/32       |
 http://192.0.2.128 | HTTP_PROXY=p.test NO_PROXY=192.0.2.0/25          | http://p.test
 """)
     void choosesTheProxy(String server, String variables, String expected) throws IOException {

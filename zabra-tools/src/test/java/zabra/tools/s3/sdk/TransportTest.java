@@ -48,7 +48,7 @@ final class TransportTest {
                 new Transport(address.of("b"), Optional.empty(), Optional.empty(), timeout);
         return new SdkBucket(
                 "b",
-                List.of(new Route(transport, "r")),
+                new Route(transport, "r"),
                 new Keys(variables, profile, address, retries),
                 variables,
                 retries);
