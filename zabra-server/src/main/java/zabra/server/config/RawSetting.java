@@ -1,8 +1,5 @@
 package zabra.server.config;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.file.InvalidPathException;
 
 /**
@@ -26,13 +23,6 @@ record RawSetting(
     /** The value without passwords, for messages. */
     String shown() {
         return Secrets.setting(name, value);
-    }
-
-    /** The same as the user's editor shows it: files are read as Latin-1, but most are UTF-8. */
-    String written() {
-        String latin = shown();
-        String decoded = new String(latin.getBytes(ISO_8859_1), UTF_8);
-        return new String(decoded.getBytes(UTF_8), ISO_8859_1).equals(latin) ? decoded : latin;
     }
 
     /** Why a parser refused the value. Its message may quote a password. */

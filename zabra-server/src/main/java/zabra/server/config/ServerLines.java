@@ -84,13 +84,13 @@ final class ServerLines {
         int semicolon = value.indexOf(';');
         String client = semicolon < 0 ? "" : value.substring(semicolon + 1);
         if (!client.isEmpty() && !CLIENT.matcher(client).matches()) {
-            return wrong(given.place() + "=" + given.written() + FORM + given.hint());
+            return wrong(given.place() + "=" + given.shown() + FORM + given.hint());
         }
         String servers = semicolon < 0 ? value : value.substring(0, semicolon);
         for (String address : servers.split("\\|", -1)) {
             Matcher matcher = ADDRESS.matcher(address.strip());
             if (!matcher.matches()) {
-                return wrong(given.place() + "=" + given.written() + FORM + given.hint());
+                return wrong(given.place() + "=" + given.shown() + FORM + given.hint());
             }
             if (matcher.group(1).equals(matcher.group(2))) {
                 return wrong(
@@ -121,7 +121,7 @@ final class ServerLines {
     }
 
     private static String at(RawSetting given) {
-        return given.origin() + ": " + given.name() + "=" + given.written() + ": ";
+        return given.origin() + ": " + given.name() + "=" + given.shown() + ": ";
     }
 
     /** Whether nothing was wrong so far. */

@@ -305,7 +305,7 @@ final class Settings {
     String say(ConfigKey key, String text) {
         RawSetting value = given.get(key);
         // A server line can set a port without its key.
-        return (value == null ? key.names().key() : value.place() + "=" + value.written())
+        return (value == null ? key.names().key() : value.place() + "=" + value.shown())
                 + ": "
                 + text;
     }

@@ -159,11 +159,12 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aWrongValueIsRepeatedAsItWasWritten() throws IOException {
+    void aWrongValueIsRepeatedAsTheServerReadsIt() throws IOException {
         Path file = Files.writeString(directory.resolve("utf8.cfg"), "dataDir=/d\ntickTime=zwölf");
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> ConfigReader.of(Map.of(), new Properties()).read(file, List.of()))
-                .withMessageContaining("tickTime=zwölf: not a valid number");
+                .withMessageContainingAll(
+                        "tickTime=zw\u00c3\u00b6lf: not a valid number", "Latin-1");
     }
 
     @Test
