@@ -10,6 +10,7 @@ import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.replica.ReplicaOptions;
+import zabra.protocol.text.Sizes;
 import zabra.server.config.MemoryConfig;
 import zabra.server.config.ReaperConfig;
 import zabra.server.config.RequestConfig;
@@ -32,7 +33,7 @@ public final class PeerLimits {
     public static List<String> warnings(ServerConfig config, long heapBytes) {
         List<String> warnings = new ArrayList<>();
         RequestConfig requests = config.requests();
-        String risk = " for a heap of " + (heapBytes >> 20) + " MiB: clients could fill it. ";
+        String risk = " for a heap of " + Sizes.text(heapBytes) + ": clients could fill it. ";
         long budget = MemoryLimits.budgetOf(heapBytes, lanes(config, heapBytes));
         if (requests.memory().budgetBytes() > budget) {
             warnings.add("memory.budgetBytes is too large" + risk + "The default is " + budget);

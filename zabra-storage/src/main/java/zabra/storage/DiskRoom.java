@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import zabra.protocol.text.Sizes;
 
 /**
  * Deletes the oldest snapshots and logs when a disk runs short, and only as many as it must. It
@@ -121,8 +122,8 @@ public final class DiskRoom {
             if (deleted > 0) {
                 now.warnings.accept(
                         "Only "
-                                + (free >> 20)
-                                + " MB were free in "
+                                + Sizes.text(free)
+                                + " were free in "
                                 + disk.describe("")
                                 + ", so the server has deleted its oldest snapshots and logs ("
                                 + deleted

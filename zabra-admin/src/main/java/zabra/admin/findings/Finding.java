@@ -117,16 +117,4 @@ public record Finding(
     public Finding saying(String otherText, String otherRemedy) {
         return new Finding(severity, id, about, servers, otherText, otherRemedy);
     }
-
-    /** A duration in its largest useful unit. */
-    public static String duration(long millis) {
-        long seconds = Math.max(0, millis) / 1000;
-        if (seconds < 120) {
-            return seconds + " s";
-        }
-        if (seconds < 7200) {
-            return seconds / 60 + " minutes";
-        }
-        return seconds < 172_800 ? seconds / 3600 + " hours" : seconds / 86_400 + " days";
-    }
 }

@@ -19,6 +19,8 @@ import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
 import zabra.admin.survey.MemberStatus;
 import zabra.consensus.quorum.Membership;
+import zabra.protocol.text.DurationText;
+import zabra.protocol.text.Sizes;
 
 /**
  * Compares and merges the {@link ServerFacts} of all servers. What concerns every server is fine
@@ -76,14 +78,14 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
     /** Names the time of the last write, as far as it is known. */
     String lastWrite() {
         return writeAgeMillis()
-                .map(age -> "The last write was committed " + Finding.duration(age) + " ago.")
+                .map(age -> "The last write was committed " + DurationText.words(age) + " ago.")
                 .orElseGet(() ->
                         facts().map(each -> each.state().uptimeMillis())
                                 .max(Long::compare)
                                 .filter(uptime -> uptime > 0)
                                 .map(uptime ->
                                         "No write was seen since the start, "
-                                                + Finding.duration(uptime)
+                                                + DurationText.words(uptime)
                                                 + " ago.")
                                 .orElse("The time of the last write is unknown."));
     }
@@ -101,7 +103,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                     .filter(_ -> isComplete());
         }
         Backup backup = newest.get();
-        String text = "The newest backup is " + Finding.duration(backup.ageMillis()) + " old.";
+        String text = "The newest backup is " + DurationText.words(backup.ageMillis()) + " old.";
         if (backup.ageMillis()
                 <= (backup.continuous() ? CONTINUOUS_MILLIS_MAX : Backup.SINGLE_MILLIS_MAX)) {
             return Optional.of(FindingKind.BACKUP_GOOD.fine(text));
@@ -199,8 +201,10 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
         }
         return Optional.of(
                 FindingKind.ENSEMBLE_MEMORY.found(
-                        "The memory budgets range from %s to %s MiB, so a leader can accept more data than another server holds."
-                                .formatted(budgets.getMin() >> 20, budgets.getMax() >> 20)));
+                        "The memory budgets range from %s to %s, so a leader can accept more data than another server holds."
+                                .formatted(
+                                        Sizes.text(budgets.getMin()),
+                                        Sizes.text(budgets.getMax()))));
     }
 
     /** Servers that have found the same share a line. */

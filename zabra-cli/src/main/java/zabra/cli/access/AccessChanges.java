@@ -9,6 +9,7 @@ import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.StoredAccess;
+import zabra.protocol.text.DurationText;
 import zabra.tools.access.AccessAdmin.Change;
 import zabra.tools.access.AccessLine;
 import zabra.tools.access.AccessText;
@@ -62,7 +63,7 @@ record AccessChanges(Report report, AccessLine line) {
                                 "Enforcing "
                                         + AccessText.describe(trial.rules())
                                         + ", on trial. The rules revert in "
-                                        + AccessText.duration(trial.timeoutMillis())
+                                        + DurationText.compact(trial.timeoutMillis())
                                         + ".\nTo see the refusals, run: "
                                         + line.show()
                                         + "\nTo keep the rules, run:   "

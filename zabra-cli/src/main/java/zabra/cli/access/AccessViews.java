@@ -19,6 +19,7 @@ import zabra.peer.access.RuleWarnings;
 import zabra.peer.access.Rules;
 import zabra.protocol.Id;
 import zabra.protocol.Printable;
+import zabra.protocol.text.DurationText;
 import zabra.tools.access.AccessLine;
 import zabra.tools.access.AccessText;
 import zabra.tools.access.Suggestion;
@@ -115,7 +116,7 @@ record AccessViews(Report report, AccessLine line) {
         List<String> warnings = new ArrayList<>();
         warnings.add(
                 "The record covers "
-                        + AccessText.duration(System.currentTimeMillis() - since)
+                        + DurationText.compact(System.currentTimeMillis() - since)
                         + ". It lacks rarer work, such as a monthly job or a failover.");
         warnings.add("Everybody who has used the tree has a block, also an intruder.");
         warnings.addAll(RuleReview.ofServers(survey));
@@ -182,7 +183,7 @@ record AccessViews(Report report, AccessLine line) {
         if (age.isPresent() && before < since) {
             throw new IOException(
                     "the record covers only "
-                            + AccessText.duration(now - since)
+                            + DurationText.compact(now - since)
                             + ", which is less than --for");
         }
         UnusedSubtrees.Found found =
@@ -191,7 +192,7 @@ record AccessViews(Report report, AccessLine line) {
         List<String> lines = new ArrayList<>();
         lines.add(
                 "The record covers "
-                        + AccessText.duration(now - since)
+                        + DurationText.compact(now - since)
                         + ". Rarer work may need these znodes.");
         lines.addAll(AccessText.gaps(survey.gaps()));
         lines.addAll(AccessText.unused(found, since));

@@ -2,13 +2,13 @@ package zabra.cli.data;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
+import zabra.protocol.text.DurationText;
 import zabra.recovery.LaterWrites;
 import zabra.storage.LastWrite;
 import zabra.storage.RestoreMark;
@@ -74,25 +74,11 @@ final class RestoreText {
         if (later.count() == 0) {
             return "0 transactions";
         }
+        long millis = later.lastMillis() - later.firstMillis();
         return (later.isComplete() ? "" : "at least ")
                 + count(later.count(), "transaction")
                 + " of the last "
-                + period(Duration.ofMillis(later.lastMillis() - later.firstMillis()));
-    }
-
-    /** Rounds up, so that the loss does not seem smaller than it is. */
-    private static String period(Duration length) {
-        long seconds = Math.ceilDiv(length.toMillis(), 1000);
-        if (seconds <= 1) {
-            return "second";
-        } else if (seconds <= 120) {
-            return seconds + " seconds";
-        } else if (length.toMinutes() < 120) {
-            return Math.ceilDiv(seconds, 60) + " minutes";
-        }
-        return length.toDays() < 2
-                ? Math.ceilDiv(seconds, 3600) + " hours"
-                : Math.ceilDiv(seconds, 86_400) + " days";
+                + (millis <= 1000 ? "second" : DurationText.wordsRoundedUp(millis));
     }
 
     static JsonObject json(LaterWrites later) {

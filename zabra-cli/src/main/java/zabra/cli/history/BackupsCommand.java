@@ -12,13 +12,14 @@ import picocli.CommandLine.Parameters;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.protocol.Printable;
+import zabra.protocol.text.DurationText;
+import zabra.protocol.text.Sizes;
 import zabra.tools.backup.Inventory;
 import zabra.tools.backup.Inventory.Entry;
 import zabra.tools.backup.Inventory.Place;
 import zabra.tools.backup.PieceStore;
 import zabra.tools.history.Point;
 import zabra.tools.history.Source;
-import zabra.tools.text.Sizes;
 
 /** Lists what the store of a continuous backup holds. */
 @Command(
@@ -179,10 +180,10 @@ public final class BackupsCommand extends Subcommand {
                         .orElse("not its end")
                 + "\n    age:     "
                 + series.completeAt()
-                        .map(time -> MaxAge.text(MaxAge.since(time, start)))
+                        .map(time -> DurationText.compact(MaxAge.since(time, start).toMillis()))
                         .orElse("unknown")
                 + "\n    size:    "
-                + Sizes.text((double) series.bytes())
+                + Sizes.text(series.bytes())
                 + "; objects: "
                 + series.objects()
                 + "; snapshots: "

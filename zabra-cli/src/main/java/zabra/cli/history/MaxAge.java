@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
+import zabra.protocol.text.DurationText;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Periods;
 
@@ -44,17 +45,6 @@ final class MaxAge {
     static Duration since(Instant time, Instant start) {
         Duration age = Duration.between(time, start);
         return age.isNegative() ? Duration.ZERO : age;
-    }
-
-    /** The two largest units, such as {@code 3d 4h}. */
-    static String text(Duration age) {
-        if (age.toDays() > 0) {
-            return age.toDays() + "d " + age.toHoursPart() + "h";
-        }
-        if (age.toHours() > 0) {
-            return age.toHours() + "h " + age.toMinutesPart() + "m";
-        }
-        return (age.toMinutes() > 0 ? age.toMinutes() + "m " : "") + age.toSecondsPart() + "s";
     }
 
     /**
@@ -92,7 +82,7 @@ final class MaxAge {
                                 + (age.isEmpty()
                                         ? unknown
                                         : "it was last complete "
-                                                + text(age.get())
+                                                + DurationText.compact(age.get().toMillis())
                                                 + " ago, at "
                                                 + Dates.ISO.text(completeAt.get().toEpochMilli())
                                                 + "."));

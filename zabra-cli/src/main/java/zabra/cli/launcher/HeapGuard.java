@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.threads.Work;
+import zabra.protocol.text.Sizes;
 import zabra.server.run.HeapMonitor;
 
 /**
@@ -42,17 +43,17 @@ final class HeapGuard implements HeapMonitor.Policy {
         if (!isFull && whole && percent >= FULL_PERCENT) {
             isFull = true;
             LOG.warn(
-                    "The heap is nearly full: {} of {} MiB in use after a collection. While this"
+                    "The heap is nearly full: {} of {} in use after a collection. While this"
                             + " server leads or stands alone, it refuses creates and larger data"
                             + " (SystemError) until less than {} % are in use. Delete data, or give"
                             + " this server more memory",
-                    used >> 20, max >> 20, ROOM_PERCENT);
+                    Sizes.text(used), Sizes.text(max), ROOM_PERCENT);
 
             collecting = new FutureTask<>(() -> collectAfterDeletes(storedBytes, max / 50), null);
             Work.BACKGROUND.execute(collecting);
         } else if (isFull && percent < ROOM_PERCENT) {
             isFull = false;
-            LOG.warn("The heap has room again: {} of {} MiB", used >> 20, max >> 20);
+            LOG.warn("The heap has room again: {} of {}", Sizes.text(used), Sizes.text(max));
             collecting.cancel(true);
         }
         return isFull;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import zabra.protocol.text.Sizes;
 
 /**
  * One line on standard error that is written over again and again; nothing where that is no
@@ -47,7 +48,7 @@ public final class ProgressLine {
         bytes += more;
         if (bytes - bytesShown >= BYTES_BETWEEN) {
             bytesShown = bytes;
-            show(what + " " + (bytes >> 20) + " MB");
+            show(what + " " + Sizes.text(bytes));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.protocol.text.Sizes;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.storage.DirectoryLock;
@@ -89,12 +90,12 @@ public final class DataVolumes {
                                 >= neededBytes
                 ? Optional.empty()
                 : Optional.of(
-                        (free >> 20)
-                                + " MB are free in "
+                        Sizes.text(free)
+                                + " are free in "
                                 + directory
                                 + "; a new snapshot and a new log take up to "
-                                + (neededBytes >> 20)
-                                + " MB. Make room");
+                                + Sizes.text(neededBytes)
+                                + ". Make room");
     }
 
     /** What the server could free on the file system of a directory; 0 if that is unknown. */

@@ -27,7 +27,7 @@ final class RoomForAStartTest {
 
         assertThat(DataVolumes.lackOfRoom(dirs, Optional.empty(), 1_000)).isEmpty();
         assertThat(DataVolumes.lackOfRoom(dirs, Optional.empty(), 1L << 60).orElseThrow())
-                .contains("MB are free in " + dirs.snapshotFiles());
+                .contains("B are free in " + dirs.snapshotFiles());
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package zabra.tools.access;
 
-import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import zabra.admin.reports.AccessReports.Gap;
 import zabra.admin.survey.AccessSurvey;
 import zabra.peer.access.Refusals;
 import zabra.peer.access.TreeRules;
+import zabra.protocol.text.DurationText;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Table;
 
@@ -25,23 +25,6 @@ public final class AccessText {
 
     public static String time(long millis) {
         return TIME.text(millis);
-    }
-
-    /** In its two largest units, such as {@code 3d4h}. */
-    public static String duration(long millis) {
-        Duration length = Duration.ofMillis(Math.max(0, millis));
-        long[] parts = {
-            length.toDays(), length.toHoursPart(), length.toMinutesPart(), length.toSecondsPart()
-        };
-        int first = 0;
-        while (first < 3 && parts[first] == 0) {
-            first++;
-        }
-        String rest =
-                first == 3 || parts[first + 1] == 0
-                        ? ""
-                        : "" + parts[first + 1] + "dhms".charAt(first + 1);
-        return "" + parts[first] + "dhms".charAt(first) + rest;
     }
 
     /** The first warnings, and the number of the others. */
@@ -73,7 +56,10 @@ public final class AccessText {
                 "Watching:  "
                         + (since == 0
                                 ? "no. To record who uses what, run: " + line.of("watch")
-                                : "since " + time(since) + ", for " + duration(nowMillis - since)));
+                                : "since "
+                                        + time(since)
+                                        + ", for "
+                                        + DurationText.compact(nowMillis - since)));
         gaps(all.gaps()).forEach(gap -> lines.add("           " + gap));
         if (since != 0) {
             lines.addAll(
@@ -101,7 +87,9 @@ public final class AccessText {
     private static String rules(AccessSurvey.Overview all) {
         String text = all.rules().enforced();
         if (!text.isEmpty() && all.revertsInMillis() >= 0) {
-            return describe(text) + ", on trial. They revert in " + duration(all.revertsInMillis());
+            return describe(text)
+                    + ", on trial. They revert in "
+                    + DurationText.compact(all.revertsInMillis());
         }
         return (text.isEmpty() ? "none" : describe(text) + ", confirmed")
                 + (all.reverted() == 0

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import zabra.bench.BenchException;
+import zabra.protocol.text.Sizes;
 import zabra.storage.DurableFiles;
 import zabra.tools.dev.EnsembleLayout;
 import zabra.tools.dev.FreePorts;
@@ -102,7 +103,7 @@ public final class AotCache {
     }
 
     private static void printSize(Path cache, PrintWriter out) throws IOException {
-        out.printf("%s: %d MB%n", cache, Files.size(cache) / 1_000_000);
+        out.printf("%s: %s%n", cache, Sizes.text(Files.size(cache)));
     }
 
     /** The replacement is atomic, because a process may start meanwhile. */

@@ -14,7 +14,7 @@ import zabra.bench.canary.Summary;
 import zabra.bench.canary.Write;
 import zabra.bench.load.BenchReport;
 import zabra.protocol.Printable;
-import zabra.tools.access.AccessText;
+import zabra.protocol.text.DurationText;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Table;
 
@@ -69,13 +69,16 @@ public final class CanaryText {
                 switch (event) {
                     case Event.Outage(_, String place, long millis, String reason) ->
                             "%s: writes again after %s%s"
-                                    .formatted(place, duration(millis), because(place, reason));
+                                    .formatted(
+                                            place,
+                                            DurationText.precise(millis),
+                                            because(place, reason));
                     case Event.Waiting(_, String place, String reason) ->
                             place + ": no writes" + because(place, reason);
                     case Event.Expired(_, String place) -> place + ": the session has expired";
                     case Event.Paused(_, long millis) ->
                             "The canary was paused for %s, or its clock jumped. This is no outage."
-                                    .formatted(duration(millis));
+                                    .formatted(DurationText.precise(millis));
                     case Event.Runs(_, String place, String product) ->
                             place + ": runs " + ProductNames.shown(product);
                     case Event.Notice(_, _, String message) -> message;
@@ -109,15 +112,6 @@ public final class CanaryText {
         return table.lines().stream().map("  "::concat).collect(Collectors.joining("\n"));
     }
 
-    static String duration(long millis) {
-        if (millis < 1_000) {
-            return millis + " ms";
-        }
-        return millis < 60_000
-                ? String.format(Locale.ROOT, "%.1f s", millis / 1e3)
-                : AccessText.duration(millis);
-    }
-
     static String count(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
@@ -126,7 +120,7 @@ public final class CanaryText {
         List<Summary.Place> servers = run.at().servers();
         return "%s  %s requests  %s/%s servers take writes  outages %s  %s"
                 .formatted(
-                        AccessText.duration(run.span().durationMillis()),
+                        DurationText.compact(run.span().durationMillis()),
                         count(run.requests().sent()),
                         servers.stream().filter(Summary.Place::takesWrites).count(),
                         servers.size(),
@@ -164,19 +158,19 @@ public final class CanaryText {
         History.Span span = run.span();
         return "The canary has watched the servers for %s since %s.%s"
                 .formatted(
-                        duration(span.durationMillis() - span.pausedMillis()),
+                        DurationText.precise(span.durationMillis() - span.pausedMillis()),
                         MINUTE.text(span.time()),
                         span.pausedMillis() < 1_000
                                 ? ""
                                 : " For another %s it was stopped or paused."
-                                        .formatted(duration(span.pausedMillis())));
+                                        .formatted(DurationText.precise(span.pausedMillis())));
     }
 
     static String resolution(Summary run) {
         return ("It sees every time of %s in which %s takes writes. It can miss a shorter"
                         + " time, and a longer one at a single server.")
                 .formatted(
-                        duration(run.span().resolutionMillis()),
+                        DurationText.precise(run.span().resolutionMillis()),
                         run.at().missesVoters() ? "none of its addresses" : "no server");
     }
 
@@ -214,8 +208,10 @@ public final class CanaryText {
                     List.of(
                             count(each.writes()),
                             count(each.outages()),
-                            each.outages() == 0 ? "-" : duration(each.outageMillis()),
-                            each.outages() == 0 ? "-" : duration(each.longestOutageMillis()),
+                            each.outages() == 0 ? "-" : DurationText.precise(each.outageMillis()),
+                            each.outages() == 0
+                                    ? "-"
+                                    : DurationText.precise(each.longestOutageMillis()),
                             hasSession ? count(each.disconnections()) : "-",
                             hasSession ? count(each.expiredSessions()) : "-",
                             each.place() + remark(run, each)));

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import zabra.bench.canary.Downtime;
 import zabra.bench.canary.Summary;
 import zabra.bench.canary.Summary.Period;
+import zabra.protocol.text.DurationText;
 
 /** The products side by side, for the summary and for the picture. */
 final class Comparison {
@@ -20,7 +21,7 @@ final class Comparison {
     static List<List<String>> rows(Summary run) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(row(run, "the servers ran", each -> ProductNames.shown(each.product())));
-        rows.add(row(run, "watched for", each -> CanaryText.duration(each.watchedMillis())));
+        rows.add(row(run, "watched for", each -> DurationText.precise(each.watchedMillis())));
         if (!run.at().missesVoters()) {
             rows.addAll(outages(run, "a server took writes", Period::ensemble));
         }
@@ -72,7 +73,7 @@ final class Comparison {
                 ? times(0)
                 : times(downtime.outages())
                         + ", "
-                        + CanaryText.duration(downtime.outageMillis())
+                        + DurationText.precise(downtime.outageMillis())
                         + " in all";
     }
 
@@ -81,7 +82,7 @@ final class Comparison {
     }
 
     private static String longest(Downtime downtime) {
-        return downtime.outages() == 0 ? "-" : CanaryText.duration(downtime.longestOutageMillis());
+        return downtime.outages() == 0 ? "-" : DurationText.precise(downtime.longestOutageMillis());
     }
 
     private static String time(double micros) {

@@ -16,6 +16,7 @@ import zabra.admin.findings.FindingKind;
 import zabra.peer.durable.RecoveredState;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
+import zabra.protocol.text.Sizes;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.server.PeerLimits;
 import zabra.server.config.DataDirs;
@@ -152,8 +153,8 @@ final class DirectoryCheck {
                 report.add(
                         FindingKind.DATA_MEMORY.found(
                                 "The data does not fit into a heap of "
-                                        + (Runtime.getRuntime().maxMemory() >> 20)
-                                        + " MiB, so the server would not start.",
+                                        + Sizes.text(Runtime.getRuntime().maxMemory())
+                                        + ", so the server would not start.",
                                 "Raise ZK_SERVER_HEAP, or -Xmx in SERVER_JVMFLAGS."));
                 return;
             } catch (StorageException e) {
@@ -420,10 +421,10 @@ final class DirectoryCheck {
     private void memory(long bytes, long bytesMax) {
         String size =
                 "The znodes take "
-                        + (bytes >> 20)
-                        + " MiB, and the memory budget has "
-                        + (bytesMax >> 20)
-                        + " MiB for them.";
+                        + Sizes.text(bytes)
+                        + ", and the memory budget has "
+                        + Sizes.text(bytesMax)
+                        + " for them.";
         Usage usage = TreeCapacity.memory(bytes, bytesMax);
 
         if (bytes >= bytesMax) {

@@ -23,8 +23,8 @@ import zabra.admin.survey.Result;
 import zabra.admin.survey.Sessions;
 import zabra.peer.connection.WaitReason;
 import zabra.protocol.Printable;
+import zabra.protocol.text.Sizes;
 import zabra.tools.text.Dates;
-import zabra.tools.text.Sizes;
 import zabra.tools.text.Table;
 
 /**
@@ -223,11 +223,7 @@ public record LoadText(int rowsMax, boolean byBytes) {
                         sorted(sizes.largest(), Reports.Size::bytes),
                         2,
                         "ZNODES|DATA|LARGEST SUBTREES",
-                        row ->
-                                List.of(
-                                        count(row.znodes()),
-                                        Sizes.text((double) row.bytes()),
-                                        row.path())),
+                        row -> List.of(count(row.znodes()), Sizes.text(row.bytes()), row.path())),
                 table(
                         sizes.watched(),
                         1,

@@ -284,7 +284,7 @@ final class EveryStartTest {
                 ! _JAVA_OPTIONS=-Xmx24m zabra check conf/zoo.cfg
                 """);
         assertThat(output())
-                .contains("BLOCKING  The data does not fit into a heap of 24 MiB")
+                .contains("BLOCKING  The data does not fit into a heap of 24.")
                 .doesNotContain("OutOfMemoryError");
     }
 

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import zabra.admin.findings.Finding;
 import zabra.network.client.ClientListener;
 import zabra.network.client.RecentClients.Client;
 import zabra.network.threads.Work;
 import zabra.peer.connection.ClientConnection;
+import zabra.protocol.text.DurationText;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.serving.ports.HttpPorts;
@@ -78,7 +78,7 @@ public record ClientShutOut(
 
     private static String ago(Client client, long seconds) {
         return (client.asked().isEmpty() ? "had a session " : "asked " + client.asked() + " ")
-                + Finding.duration(seconds * 1000)
+                + DurationText.words(seconds * 1000)
                 + " ago";
     }
 

@@ -2,9 +2,9 @@ package zabra.server.selfcheck.capacity;
 
 import java.util.Locale;
 import java.util.Optional;
-import zabra.admin.findings.Finding;
 import zabra.admin.reports.Reports;
 import zabra.protocol.Printable;
+import zabra.protocol.text.DurationText;
 import zabra.server.telemetry.status.CapacityWarning;
 
 /**
@@ -65,7 +65,7 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, bo
         }
         Object amount =
                 kind.measuresTime()
-                        ? Finding.duration((limit - used) * 1000)
+                        ? DurationText.words((limit - used) * 1000)
                         : (long) (100.0 * used / limit);
         return start + " " + String.format(Locale.ROOT, kind.predicate, amount) + ".";
     }

@@ -22,6 +22,7 @@ import zabra.peer.Peer;
 import zabra.peer.durable.LogWriter;
 import zabra.peer.port.Clock;
 import zabra.protocol.Acl;
+import zabra.protocol.text.DurationText;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.ServerStorage;
 import zabra.server.run.DamageStats;
@@ -278,7 +279,7 @@ public final class OwnFacts {
             found.add(
                     FindingKind.SERVER_DISK_FAILS.found(
                             "A read of dataDir has been waiting for the disk for "
-                                    + Finding.duration(readMillis)
+                                    + DurationText.words(readMillis)
                                     + ".",
                             "Look at the disk of dataDir."));
         }
@@ -305,9 +306,9 @@ public final class OwnFacts {
                 FindingKind.SERVER_DISK_SLOW.found(
                         (busyMillis > slowMillis
                                         ? "The log has been waiting for the disk for "
-                                                + Finding.duration(busyMillis)
+                                                + DurationText.words(busyMillis)
                                         : "The last sync of the log has taken "
-                                                + Finding.duration(lastMillis))
+                                                + DurationText.words(lastMillis))
                                 + ". Writes wait if the quorum needs this server."));
     }
 

@@ -5,6 +5,7 @@ import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.peer.connection.CrowdRecord;
 import zabra.peer.connection.LongReplyQueue;
+import zabra.protocol.text.DurationText;
 
 /** Tells the operator that long replies have waited. */
 final class ReadCrowd {
@@ -26,7 +27,7 @@ final class ReadCrowd {
                         "Many clients read long replies at once, so the server answers them in a queue. Reads that have waited for more than a second: %d, for at most %s. Clients that have left meanwhile: %d. Reads that wait now: %d."
                                 .formatted(
                                         crowd.reads(),
-                                        Finding.duration(crowd.longestMillis()),
+                                        DurationText.words(crowd.longestMillis()),
                                         crowd.left(),
                                         waiting));
         boolean harmed = crowd.left() > 1 + (crowd.reads() + waiting) / LEFT_DIVISOR;

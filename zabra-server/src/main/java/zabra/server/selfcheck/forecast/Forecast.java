@@ -14,6 +14,7 @@ import zabra.admin.reports.ServerFacts;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.Peer;
 import zabra.peer.port.Clock;
+import zabra.protocol.text.DurationText;
 import zabra.server.data.ServerStorage;
 import zabra.server.run.SharedRead;
 import zabra.server.telemetry.status.ServerStatus;
@@ -171,7 +172,7 @@ public final class Forecast implements AutoCloseable {
         long waiting = write.runningMillis();
         String problem =
                 waiting > HANGING_MILLIS
-                        ? "a write has been waiting for " + Finding.duration(waiting)
+                        ? "a write has been waiting for " + DurationText.words(waiting)
                         : write.last(Long.MAX_VALUE).orElse("");
         if (!problem.isEmpty()) {
             found.removeIf(one -> one.severity() == Finding.Severity.OK);

@@ -8,6 +8,7 @@ import zabra.network.client.RareLine;
 import zabra.peer.limits.Limit;
 import zabra.peer.port.Clock;
 import zabra.peer.read.ReplySizes;
+import zabra.protocol.text.Sizes;
 import zabra.server.run.Loggers;
 
 /** Counts how often clients reach each limit, and logs it without flooding the log. Any thread. */
@@ -97,19 +98,19 @@ public final class LimitLog {
             fullLine.write(more ->
                     LOG.warn(
                             "The heap is nearly full: znodes, sessions, watches and connections"
-                                + " take {} of the {} MiB that the memory budget has for them."
-                                + " While this server leads or stands alone, it refuses creates and"
+                                + " take {} of the {} that the memory budget has for them. While"
+                                + " this server leads or stands alone, it refuses creates and"
                                 + " larger data (SystemError). Delete data, or {}{}",
-                            bytes >> 20,
-                            bytesMax >> 20,
+                            Sizes.text(bytes),
+                            Sizes.text(bytesMax),
                             MORE_MEMORY,
                             more));
         } else {
             roomLine.write(more ->
                     LOG.warn(
-                            "The heap has room again: {} of {} MiB{}",
-                            bytes >> 20,
-                            bytesMax >> 20,
+                            "The heap has room again: {} of {}{}",
+                            Sizes.text(bytes),
+                            Sizes.text(bytesMax),
                             more));
         }
     }

@@ -1,6 +1,7 @@
 package zabra.server.telemetry.events;
 
 import zabra.peer.port.Clock;
+import zabra.protocol.text.DurationText;
 
 /**
  * Decides when to repeat a warning. The interval doubles each time, up to ten minutes. One thread,
@@ -41,7 +42,6 @@ final class WarningBackoff {
 
     /** How long it has lasted, in words. Any thread. */
     String duration() {
-        long seconds = (clock.monotonicMillis() - since) / 1000;
-        return seconds < 120 ? seconds + " s" : seconds / 60 + " min";
+        return DurationText.words(clock.monotonicMillis() - since);
     }
 }

@@ -79,7 +79,7 @@ class QuorumMonitorTest {
         clock.millis += 600_000;
         assertThat(watch.whyIdle())
                 .isEqualTo(
-                        "not serving for 10 min: 2 of 3 voters answer. This server has no"
+                        "not serving for 10 minutes: 2 of 3 voters answer. This server has no"
                                 + " leader. The last attempt ended: leader 3 is gone."
                                 + " Server 2 (10.0.0.2:3888): connection refused.");
         becomes(Role.FOLLOWING, false);

@@ -1,0 +1,5 @@
+/** Writes sizes and durations for people, in the same way in every module. */
+@NullMarked
+package zabra.protocol.text;
+
+import org.jspecify.annotations.NullMarked;
