@@ -270,21 +270,10 @@ public final class DirectoryLock implements Closeable {
                 || Long.parseLong(process) == ProcessHandle.current().pid()) {
             return OptionalLong.empty();
         }
-        try (Stream<Path> open = Files.list(Path.of("/proc", process, "fd"))) {
-            return open.anyMatch(link -> leadsTo(link, directory.resolve(NAME)))
-                    ? OptionalLong.of(Long.parseLong(process))
-                    : OptionalLong.empty();
-        } catch (IOException | UncheckedIOException e) {
-            return OptionalLong.empty();
-        }
-    }
-
-    private static boolean leadsTo(Path link, Path file) {
-        try {
-            return Files.isSameFile(link, file);
-        } catch (IOException closed) {
-            return false;
-        }
+        long pid = Long.parseLong(process);
+        return Processes.openFiles(pid).stream().anyMatch(file -> file.is(directory.resolve(NAME)))
+                ? OptionalLong.of(pid)
+                : OptionalLong.empty();
     }
 
     /** Notes in which directory the server keeps the transaction logs that belong to this one. */

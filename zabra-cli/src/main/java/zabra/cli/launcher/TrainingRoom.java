@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import zabra.storage.Processes;
 
 /** Says why a training must not run beside this server. Each result is such a reason, or empty. */
 final class TrainingRoom {
@@ -33,7 +34,10 @@ final class TrainingRoom {
         if (!System.getenv().getOrDefault("ZABRA_NO_AOT", "").isEmpty()) {
             return Optional.of("ZABRA_NO_AOT is set");
         }
-        if (!Files.exists(Path.of("/proc/meminfo"))
+        String meminfo = Processes.ofMachine("meminfo");
+        String cpuinfo = Processes.ofMachine("cpuinfo");
+        if (meminfo.isEmpty()
+                || cpuinfo.isEmpty()
                 || ManagementFactory.getRuntimeMXBean()
                         .getInputArguments()
                         .contains("-XX:-UseContainerSupport")) {
@@ -42,8 +46,8 @@ final class TrainingRoom {
         long totalBytes =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
                         .getTotalMemorySize();
-        String cpuinfo = Files.readString(Path.of("/proc/cpuinfo"));
-        return memory(Files.readString(Path.of("/proc/meminfo")), totalBytes)
+
+        return memory(meminfo, totalBytes)
                 .or(() -> cores(cpuinfo, Runtime.getRuntime().availableProcessors()))
                 .or(() -> disks(directory, disk -> disk.toFile().getUsableSpace()));
     }

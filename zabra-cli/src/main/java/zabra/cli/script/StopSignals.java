@@ -1,14 +1,11 @@
 package zabra.cli.script;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import org.jline.utils.Signals;
 import zabra.cli.terminal.TerminalWriter;
+import zabra.storage.Processes;
 
 /** Handles the signals that would end the JVM, until {@link #close}. */
 final class StopSignals implements AutoCloseable {
@@ -26,14 +23,13 @@ final class StopSignals implements AutoCloseable {
 
     /** Whether Ctrl-C reaches this process, and so also its children. */
     static boolean isInForeground() {
-        try {
-            String stat = Files.readString(Path.of("/proc/self/stat"), StandardCharsets.ISO_8859_1);
-            // The fields after the name: state, parent, group, session, terminal, foreground group.
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            return fields[2].equals(fields[5]);
-        } catch (IOException notLinux) {
+        String stat = Processes.read(Processes.SELF, "stat");
+        if (stat.isEmpty()) {
             return TerminalWriter.isTerminal(1);
         }
+        // The fields after the name: state, parent, group, session, terminal, foreground group.
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return fields[2].equals(fields[5]);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import zabra.protocol.Printable;
+import zabra.storage.Processes;
 
 /**
  * The standard output of a command, if that is a terminal. It escapes control characters except
@@ -21,7 +22,7 @@ public final class TerminalWriter extends PrintWriter {
     // Since JDK 25 the console is null again if there is no terminal.
     @SuppressWarnings("SystemConsoleNull")
     public static boolean isTerminal(int descriptor) {
-        Path descriptors = Path.of("/proc/self/fd");
+        Path descriptors = Processes.directory(Processes.SELF).resolve("fd");
         if (!Files.isDirectory(descriptors)) {
             Console console = System.console();
             return descriptor == 1 && console != null && console.isTerminal();

@@ -23,6 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.ConnectionThrottle;
 import zabra.protocol.Id;
+import zabra.storage.Processes;
 import zabra.tree.acl.Acls;
 
 /**
@@ -55,8 +56,6 @@ public final class LocalSocket implements AutoCloseable {
 
     /** They do not count for {@code maxCnxns}, so that a flood cannot keep the operator out. */
     private static final int CONNECTIONS_MAX = 64;
-
-    private static final Path STATUS = Path.of("/proc/self/status");
 
     private final Channel listening;
     private final SocketFile file;
@@ -116,17 +115,12 @@ public final class LocalSocket implements AutoCloseable {
         return Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(ownUid());
     }
 
-    private static int ownUid() throws IOException {
-        if (!Files.exists(STATUS)) {
-            return (int) new UnixSystem().getUid();
-        }
+    private static int ownUid() {
         // UnixSystem fails for a user without a name, which is common in containers.
-        for (String line : Files.readAllLines(STATUS, StandardCharsets.ISO_8859_1)) {
-            if (line.startsWith("Uid:")) {
-                return Integer.parseUnsignedInt(line.split("\\s+", -1)[2]);
-            }
-        }
-        throw new IOException(STATUS + " names no user");
+        String users = Processes.status(Processes.SELF, "Uid");
+        return users.isEmpty()
+                ? (int) new UnixSystem().getUid()
+                : Integer.parseUnsignedInt(users.split("\t", -1)[1]);
     }
 
     /** False after somebody has deleted or replaced the socket's file. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import zabra.server.config.DataDirs;
+import zabra.storage.Processes;
 
 /** Says why {@link OwnerProcess} may miss a server that uses a directory. */
 public final class HiddenProcesses {

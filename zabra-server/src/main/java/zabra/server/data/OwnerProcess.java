@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
-import zabra.server.data.Processes.OpenFile;
 import zabra.storage.DirectoryLock;
+import zabra.storage.Processes;
+import zabra.storage.Processes.OpenFile;
 import zabra.storage.StorageException;
 
 /**

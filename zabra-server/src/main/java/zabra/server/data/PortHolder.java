@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
+import zabra.storage.Processes;
 
 /** Finds out whether the process that listens on a port may be the server of a data directory. */
 public final class PortHolder {

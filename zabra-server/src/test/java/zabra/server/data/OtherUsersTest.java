@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.fixtures.OwnPorts;
 import zabra.server.config.DataDirs;
+import zabra.storage.Processes;
 
 /** A user who is not root looks at processes whose open files Linux hides. */
 @Tag("slow")

@@ -2,7 +2,6 @@ package zabra.tools.aot;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.storage.Processes;
 import zabra.storage.UseLock;
 
 /**
@@ -121,16 +122,9 @@ public record CacheFile(Path path) {
 
     /** Java's own list of processes cuts long command lines. Empty without /proc. */
     private static String commandLines() {
-        StringBuilder lines = new StringBuilder();
-        for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
-            try {
-                Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
-                lines.append(Files.readString(file, StandardCharsets.ISO_8859_1));
-            } catch (IOException e) {
-                // The process has ended, or is hidden.
-            }
-        }
-        return lines.toString();
+        return ProcessHandle.allProcesses()
+                .map(process -> Processes.read(process.pid(), "cmdline"))
+                .collect(Collectors.joining());
     }
 
     private static String checksum(String name) {

@@ -14,6 +14,7 @@ import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.storage.Processes;
 
 /** Reports settings that a running ZooKeeper has only on its command line, and its agents. */
 record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckReport report) {
@@ -28,7 +29,7 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
 
     void check(OwnerProcess zooKeeper) {
         new AgentCheck(
-                        Path.of("/proc", Long.toString(zooKeeper.pid())),
+                        Processes.directory(zooKeeper.pid()),
                         System.getenv().getOrDefault("ZABRA_CHECK_AGENTS", "").lines().toList(),
                         report)
                 .check(zooKeeper);

@@ -11,6 +11,7 @@ import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.network.client.FileHandles;
 import zabra.server.data.OwnerProcess;
+import zabra.storage.Processes;
 
 /**
  * Warns if a server would take clearly fewer clients than ZooKeeper. ZooKeeper gives all its open
@@ -32,7 +33,7 @@ final class OpenFilesCheck {
      */
     static Optional<Finding> check(Optional<OwnerProcess> running, int clientsMax) {
         return check(
-                Path.of("/proc", running.map(server -> Long.toString(server.pid())).orElse("self")),
+                Processes.directory(running.map(OwnerProcess::pid).orElse(Processes.SELF)),
                 running.map(OwnerProcess::toString).orElse("This command"),
                 clientsMax);
     }

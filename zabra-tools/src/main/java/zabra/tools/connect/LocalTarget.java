@@ -21,6 +21,7 @@ import zabra.network.client.LocalSocket;
 import zabra.server.config.DataDirs;
 import zabra.server.serving.ports.LocalAccess;
 import zabra.storage.DirectoryLock;
+import zabra.storage.Processes;
 import zabra.tools.data.DataLocation;
 
 /** A server on this machine that takes this process for the super user. */
@@ -106,7 +107,7 @@ public final class LocalTarget {
             return Optional.empty();
         }
         // Tries the service's private /tmp, unless a server has already failed to answer.
-        Path own = Path.of("/proc/" + process.getAsLong() + "/root/tmp");
+        Path own = Processes.directory(process.getAsLong()).resolve("root/tmp");
         if (problems.stream().noneMatch(AdminException.class::isInstance)) {
             found = find(own, dirs, timeoutMillis, problems);
         }

@@ -1,11 +1,8 @@
 package zabra.tools.dev;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import zabra.storage.Processes;
 
 /**
  * Waits for the end of a process that is not a child of this one. {@link ProcessHandle#onExit}
@@ -20,7 +17,7 @@ public final class ProcessEnd {
     /** Returns false if the process still runs after the limit, or this thread is interrupted. */
     public static boolean await(ProcessHandle process, Duration limit) {
         long start = System.nanoTime();
-        while (process.isAlive() && !isZombie(process.pid())) {
+        while (process.isAlive() && !Processes.isZombie(process.pid())) {
             if (System.nanoTime() - start >= limit.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 return false;
@@ -28,17 +25,5 @@ public final class ProcessEnd {
             LockSupport.parkNanos(PAUSE.toNanos());
         }
         return true;
-    }
-
-    private static boolean isZombie(long pid) {
-        try {
-            String status =
-                    Files.readString(
-                            Path.of("/proc/" + pid + "/status"), StandardCharsets.ISO_8859_1);
-            // The process keeps its ports and locks until its last thread has ended.
-            return status.contains("\nState:\tZ") && status.contains("\nThreads:\t1\n");
-        } catch (IOException goneOrNotLinux) {
-            return false;
-        }
     }
 }

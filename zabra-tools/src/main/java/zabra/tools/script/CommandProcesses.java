@@ -1,10 +1,6 @@
 package zabra.tools.script;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import zabra.storage.Processes;
 
 /**
  * Finds and stops a command and the processes that it has started. A process whose parent has ended
@@ -73,40 +70,25 @@ final class CommandProcesses {
     }
 
     private synchronized List<ProcessHandle> stillRunning() {
-        known.removeIf(process -> !process.isAlive() || isZombie(process));
+        known.removeIf(process -> !process.isAlive() || Processes.isZombie(process.pid()));
         return List.copyOf(known);
-    }
-
-    /** Java counts a process as alive until its parent has asked for its exit code. */
-    private static boolean isZombie(ProcessHandle process) {
-        String status = read(process, "status");
-        return status.contains("\nState:\tZ") && status.contains("\nThreads:\t1\n");
     }
 
     /** Waits for a process that is loading its program, because Linux shows nothing of it then. */
     private static String environment(ProcessHandle process) {
-        String text = read(process, "environ");
+        String text = Processes.read(process.pid(), "environ");
         if (!text.isEmpty()) {
             return text;
         }
         for (int tries = 0; tries < LOADING_MILLIS && isLoading(process); tries++) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
-        return read(process, "environ");
+        return Processes.read(process.pid(), "environ");
     }
 
     private static boolean isLoading(ProcessHandle process) {
-        return Files.exists(Path.of("/proc", Long.toString(process.pid()), "exe"))
-                && read(process, "cmdline").isEmpty();
-    }
-
-    private static String read(ProcessHandle process, String file) {
-        try {
-            return Files.readString(
-                    Path.of("/proc", Long.toString(process.pid()), file), ISO_8859_1);
-        } catch (IOException endedOrForeign) {
-            return "";
-        }
+        return Files.exists(Processes.directory(process.pid()).resolve("exe"))
+                && Processes.read(process.pid(), "cmdline").isEmpty();
     }
 
     /** Sends SIGTERM to all, and returns how many there are. */
