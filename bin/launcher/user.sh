@@ -19,23 +19,6 @@ file_problems() {
     done
 }
 
-# Names the server's ports that only root may open.
-port_problems() {
-    local first port kinds='client|http|https|health.|console.|jmxremote.'
-    [ "$(setting 'admin\.enableServer')" = false ] || kinds+='|server'
-    first=$(cat /proc/sys/net/ipv4/ip_unprivileged_port_start 2>/dev/null) || first=1024
-    for port in $(
-        {
-            grep -v '^[[:space:]]*[#!]' "$config"
-            echo "${JVMFLAGS:-} ${SERVER_JVMFLAGS:-}" | tr ' ' '\n'
-            env | grep ^ZABRA_SET_
-        } | LC_ALL=C grep -iE "($kinds)port[[:space:]]*[=:]" | sed 's/.*[=:]//' | tr -d '\r'
-        own_line | sed 's/\[[^]]*\]//g' | tr ':;|' '   '
-    ); do
-        [[ ! $port =~ ^[1-9][0-9]*$ ]] || [ "$port" -ge "$first" ] || echo "cannot open port $port"
-    done
-}
-
 # check_problem [COMMAND...]: prints why the server's own check fails under that command. The check needs Java and the jars,
 # and reads the keys, the JAAS file and the settings of the log.
 check_problem() {
@@ -106,12 +89,14 @@ change_user() {
     trap 'exit 143' TERM
     problem=$(
         prepare 2>/dev/null
-        problem=$(port_problems)
+        # Root may open ports that the owner may not.
+        export ZABRA_CHECK_PORTS=yes
+        problem=
         if [ "$verb" = start-foreground ]; then
             # A server in the foreground can do without a log file.
             unset ZOO_LOG_DIR
         else
-            problem=${problem:-$(start_problem)}
+            problem=$(start_problem)
         fi
         owner_problem "$problem"
     )

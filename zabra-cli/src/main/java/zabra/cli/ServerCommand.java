@@ -17,12 +17,16 @@ import zabra.cli.launcher.ServerJars;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
+import zabra.network.http.HttpPortOptions;
 import zabra.network.tls.Certificates;
 import zabra.server.PeerLimits;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
+import zabra.server.config.ServerConfig;
 import zabra.server.run.ServerExit;
 import zabra.server.serving.start.JvmFiles;
+import zabra.server.serving.start.NeededPort;
+import zabra.server.serving.start.ProcessFlags;
 import zabra.server.serving.start.StartInputs;
 import zabra.server.serving.start.StartTrial;
 import zabra.server.serving.start.StartTrial.Step;
@@ -51,6 +55,9 @@ import zabra.tools.check.ConfigSummary;
 final class ServerCommand extends Subcommand {
     /** The scripts set this variable if they run the check as the server's user. */
     private static final boolean AS_SERVER = System.getenv("ZABRA_CHECK_AS_SERVER") != null;
+
+    /** zkServer.sh sets it before root gives the server to the owner of the data. */
+    private static final boolean TRIES_PORTS = System.getenv("ZABRA_CHECK_PORTS") != null;
 
     private static final String NO_START = "this user could not start the server here: ";
 
@@ -156,7 +163,8 @@ final class ServerCommand extends Subcommand {
             StartTrial trial =
                     new StartTrial(loaded.config(), this::warn)
                             .replace(Step.LOG, _ -> StartTrial.refuse(LogSettings.check(file)));
-            Optional<String> obstacle = obstacle(trial.run());
+            Optional<String> obstacle =
+                    obstacle(trial.run()).or(() -> forbiddenPort(trial.config()));
             if (obstacle.isPresent()) {
                 return refuse(obstacle.get());
             }
@@ -218,6 +226,23 @@ final class ServerCommand extends Subcommand {
             }
         }
         return Optional.empty();
+    }
+
+    /** The admin port counts, too: the server of root would have that port. */
+    private static Optional<String> forbiddenPort(ServerConfig config) {
+        if (!TRIES_PORTS) {
+            return Optional.empty();
+        }
+        List<NeededPort> ports = new ArrayList<>(NeededPort.of(config));
+        ports.addAll(ProcessFlags.jmxPorts());
+        HttpPortOptions admin = config.http().admin().port();
+        if (admin.isListening()) {
+            ports.add(new NeededPort("admin.serverPort", admin.address()));
+        }
+        return ports.stream()
+                .filter(port -> port.bindError().filter(NeededPort::isForbidden).isPresent())
+                .findFirst()
+                .map(port -> "cannot open " + port);
     }
 
     private int refuse(String problem) {

@@ -288,6 +288,22 @@ final class EveryStartTest {
                 .doesNotContain("OutOfMemoryError");
     }
 
+    /** In a network of its own, the test can reserve the port for root. */
+    @Test
+    void rootKeepsAServerWhosePortTheOwnerMayNotOpen() throws Exception {
+        assumeRoot();
+        assumeTrue(begin("unshare --net ip link set lo up").waitFor() == 0, "needs root on Linux");
+        run(
+                """
+                chown nobody data
+                unshare --net bash -ec 'ip link set lo up
+                    echo 65000 65535 >/proc/sys/net/ipv4/ip_local_port_range
+                    echo 65000 >/proc/sys/net/ipv4/ip_unprivileged_port_start
+                    zkServer.sh start'
+                """);
+        assertThat(output()).contains("Running as root", "cannot open clientPort", "STARTED");
+    }
+
     /** A service keeps its user, but zkServer.sh would start the server as root. */
     @Test
     void rootsCheckTestsTheUserOfAService() throws Exception {
