@@ -58,6 +58,10 @@
             <artifactId>jagged-x25519</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcpkix-jdk18on</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.github.java-diff-utils</groupId>
             <artifactId>java-diff-utils</artifactId>
         </dependency>
@@ -76,7 +80,7 @@
 
     <build>
         <plugins>
-            <!-- AWS's SDK in one jar, which stays off the class path (decision 0086). -->
+            <!-- AWS's SDK and Bouncy Castle, each in one jar that stays off the class path (decisions 0086 and 0195). -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-shade-plugin</artifactId>
@@ -110,6 +114,42 @@
                                         <exclude>META-INF/maven/**/pom.xml</exclude>
                                         <!-- The SDK has the same data in its classes. -->
                                         <exclude>**/endpoints.json</exclude>
+                                    </excludes>
+                                </filter>
+                            </filters>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>certificates</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>shade</goal>
+                        </goals>
+                        <configuration>
+                            <outputFile>${project.basedir}/target/certificates/bouncycastle-pkix.jar</outputFile>
+                            <createDependencyReducedPom>false</createDependencyReducedPom>
+                            <minimizeJar>true</minimizeJar>
+                            <entryPoints>
+                                <entryPoint>zabra.tools.certificates.bouncy.BouncyEncoder</entryPoint>
+                            </entryPoints>
+                            <artifactSet>
+                                <includes>
+                                    <include>org.bouncycastle:*</include>
+                                </includes>
+                            </artifactSet>
+                            <filters>
+                                <filter>
+                                    <artifact>io.zabra:*</artifact>
+                                    <excludes>
+                                        <exclude>**</exclude>
+                                    </excludes>
+                                </filter>
+                                <filter>
+                                    <artifact>*:*</artifact>
+                                    <excludes>
+                                        <!-- Signatures, providers, and the data of algorithms that we do not use. -->
+                                        <exclude>META-INF/**</exclude>
+                                        <exclude>**/*.properties</exclude>
                                     </excludes>
                                 </filter>
                             </filters>

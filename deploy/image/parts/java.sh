@@ -43,7 +43,7 @@ sort_jars() {
     # Nothing need be unpacked at each start, on a root file system that cannot be written.
     native() { take_natives "$jdk" "$jar" "$1" "$2/native" "$2/lib"; }
     mkdir -p "$2/lib" "$2/native" "$3/lib"
-    cp -r "$1/s3" "$2/lib/"
+    cp -r "$1/s3" "$1/certificates" "$2/lib/"
     for jar in "$1"/*.jar; do
         name=${jar##*/}
         # The lean image does without BoringSSL (decision 0029).

@@ -140,6 +140,7 @@ final class ModulesTest {
                                     "zabra.client",
                                     "zabra.bench",
                                     "software.amazon.awssdk",
+                                    "org.bouncycastle",
                                     "com.exceptionfactory.jagged",
                                     "com.github.difflib",
                                     "javax.security.auth.x500",

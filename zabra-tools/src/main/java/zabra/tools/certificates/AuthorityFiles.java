@@ -72,14 +72,14 @@ final class AuthorityFiles {
 
     void signAgain() throws IOException, GeneralSecurityException {
         X509Certificate old = signer.certificate();
-        signer = signer.signedAgain();
+        signer = new Authority(Encoder.load().signAgain(old, signer.key()), signer.key());
         trust(
                 trusted.stream()
                         .map(each -> each.equals(old) ? signer.certificate() : each)
                         .toList());
     }
 
-    /** Rewrites the keys of release 0.6.0 and earlier, which strict readers refuse. */
+    /** Rewrites stored keys that lack their public key, because strict readers refuse them. */
     void completeKeys() throws IOException, GeneralSecurityException {
         PemFiles.completeKey(key, signer.certificate());
         if (Files.exists(nextKey)) {

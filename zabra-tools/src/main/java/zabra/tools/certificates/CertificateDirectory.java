@@ -78,7 +78,7 @@ public final class CertificateDirectory {
     /** Whether strict readers refuse the authority, until {@link #renewAuthority}. */
     public boolean hasFaultyAuthority() throws IOException {
         try {
-            return authorities.signer().hasWrongDates();
+            return Encoder.load().hasWrongDates(authorities.signer().certificate());
         } catch (GeneralSecurityException e) {
             throw damaged(directory, e);
         }

@@ -120,7 +120,7 @@ public record Holder(String name, List<String> hosts) {
                 "'" + host + "' is no host name and no IP address. Give one name, without a port");
     }
 
-    static boolean isAddress(String host) {
+    public static boolean isAddress(String host) {
         return host.matches("[\\d.]+|.*:.*");
     }
 

@@ -3,7 +3,6 @@ package zabra.tools.certificates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,9 +12,6 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
-import java.util.Arrays;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import zabra.json.EditedLines;
@@ -25,8 +21,6 @@ import zabra.storage.DurableFiles;
 
 /** Reads and writes certificates and EC keys as text. */
 final class PemFiles {
-    /** An uncompressed point of the curve P-256. */
-    private static final int POINT_BYTES = 65;
 
     private PemFiles() {}
 
@@ -72,8 +66,7 @@ final class PemFiles {
     /** Only the owner can read the file. */
     static void writeKey(Path file, KeyPair keys, X509Certificate... certificates)
             throws IOException, GeneralSecurityException {
-        byte[] text =
-                (block("PRIVATE KEY", encode(keys)) + text(List.of(certificates))).getBytes(UTF_8);
+        byte[] text = (Encoder.load().text(keys) + text(List.of(certificates))).getBytes(UTF_8);
         DurableFiles.replacePrivately(file, out -> out.write(text));
     }
 
@@ -81,49 +74,18 @@ final class PemFiles {
     static void completeKey(Path file, X509Certificate certificate)
             throws IOException, GeneralSecurityException {
         PrivateKey key = readKey(file);
-        String text = block("PRIVATE KEY", encode(new KeyPair(certificate.getPublicKey(), key)));
+        String text = Encoder.load().text(new KeyPair(certificate.getPublicKey(), key));
         if (new Authority(certificate, key).hasItsKey() && !content(file).contains(text)) {
             DurableFiles.replace(file, out -> out.write(text.getBytes(UTF_8)));
         }
     }
 
-    /** The JDK leaves out the public key, which RFC 5915 asks for, and GnuTLS and rustls need. */
-    private static byte[] encode(KeyPair keys) {
-        ECPrivateKey key = (ECPrivateKey) keys.getPrivate();
-        if (key.getParams().getOrder().bitLength() != 256) {
-            // The user has put a key of another curve here.
-            return key.getEncoded();
-        }
-        byte[] secret = HexFormat.of().parseHex("%064x".formatted(key.getS()));
-        byte[] wrapped = keys.getPublic().getEncoded();
-        byte[] point = Arrays.copyOfRange(wrapped, wrapped.length - POINT_BYTES, wrapped.length);
-        return Der.sequence(
-                Der.integer(BigInteger.ZERO),
-                Der.sequence(
-                        Der.identifier(1, 2, 840, 10045, 2, 1),
-                        Der.identifier(1, 2, 840, 10045, 3, 1, 7)),
-                Der.octets(
-                        Der.sequence(
-                                Der.integer(BigInteger.ONE),
-                                Der.octets(secret),
-                                Der.explicit(1, Der.bits(point)))));
-    }
-
-    private static String text(List<X509Certificate> certificates) throws GeneralSecurityException {
+    private static String text(List<X509Certificate> certificates)
+            throws IOException, GeneralSecurityException {
         StringBuilder text = new StringBuilder();
         for (X509Certificate certificate : certificates) {
-            text.append(block("CERTIFICATE", certificate.getEncoded()));
+            text.append(Encoder.load().text(certificate));
         }
         return text.toString();
-    }
-
-    private static String block(String label, byte[] encoded) {
-        return "-----BEGIN "
-                + label
-                + "-----\n"
-                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(encoded)
-                + "\n-----END "
-                + label
-                + "-----\n";
     }
 }

@@ -2,6 +2,7 @@ package zabra.tools.s3;
 
 import java.io.IOException;
 import java.util.Map;
+import zabra.tools.library.LibraryLoader;
 
 /** An S3 bucket. No message of its failures contains a secret. Thread-safe. */
 public interface Bucket {
@@ -19,7 +20,12 @@ public interface Bucket {
     /** Checks the settings, and finds the first key. It sends nothing to the store. */
     static Bucket open(String name, Map<String, String> environment, Retries retries)
             throws IOException {
-        return SdkLoader.opener().open(name, environment, retries);
+        return LibraryLoader.load(
+                        Opener.class,
+                        "zabra.tools.s3.sdk.SdkOpener",
+                        "s3/aws-sdk.jar",
+                        "software.amazon")
+                .open(name, environment, retries);
     }
 
     /** Lists the objects whose keys begin with the prefix. The store chooses the order. */
