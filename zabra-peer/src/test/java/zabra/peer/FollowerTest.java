@@ -408,17 +408,6 @@ final class FollowerTest {
     }
 
     @Test
-    void clientsAreNotHeldAfterALeaderThatRecordsNoMoves() {
-        leader.offer(1, false);
-        leader.says(new Diff(0));
-        leader.establish(true);
-        PeerHarness.Client client = leader.connect();
-        leader.end();
-        assertThat(client.transport.aborted).isTrue();
-        assertThat(follower.warnings).singleElement().asString().contains("an older release");
-    }
-
-    @Test
     void aTreeIsUnloadedIfTwoDoNotFitAndLoadedAgainIfNoSnapshotComes() {
         MemoryLimits tiny = new MemoryLimits(64 << 20, 2, 64 << 20, 1_000, 0, 1_000);
         ScriptedLeader small = new ScriptedLeader(PeerOptions.defaults(Members.TICK).with(tiny));

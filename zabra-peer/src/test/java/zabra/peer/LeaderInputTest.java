@@ -90,7 +90,7 @@ final class LeaderInputTest {
         follower.journal.queuedBytes = reads ? 0 : 1L << 30;
         leader.says(new QuorumMessage.Ping(leader.zxid));
         for (int i = 0; i < 160; i++) {
-            inbox.vote(2, Notification.of(PeerState.LOOKING, 2, 0, 2, 1, ""));
+            inbox.vote(2, Notification.of(PeerState.LOOKING, 2, 0, 2, 1, "").withFastFailover());
             follower.pass(50);
         }
         assertThat(follower.peer.view().role() == Role.FOLLOWING).isEqualTo(!reads);

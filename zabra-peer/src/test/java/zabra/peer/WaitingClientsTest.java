@@ -160,12 +160,12 @@ final class WaitingClientsTest {
         strict.lead(1, false);
         strict.commit(STRANGER, 0, new Txn.CreateSession(4_000));
         ask(strict, STRANGER);
-        assertThat(strict.follower.peer.replica().member().takeTouches())
+        assertThat(strict.follower.peer.replica().member().takeTouches(false))
                 .containsExactly(new SessionTouch(STRANGER, 4_000));
         PeerHarness.Client unknown = ask(strict, STRANGER + 1);
         strict.follower.pass(3 * Members.TICK);
         assertThat(unknown.transport.closed).isFalse();
-        assertThat(strict.follower.peer.replica().member().takeTouches())
+        assertThat(strict.follower.peer.replica().member().takeTouches(false))
                 .extracting(SessionTouch::sessionId)
                 .containsExactly(STRANGER + 1);
         for (int i = 0; i < 10; i++) {

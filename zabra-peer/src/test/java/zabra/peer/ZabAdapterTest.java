@@ -34,6 +34,7 @@ import zabra.protocol.ConnectRequest;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -106,7 +107,11 @@ final class ZabAdapterTest {
     private FakeLink accept(long sid, long acceptedEpoch) {
         FakeLink link = new FakeLink();
         leader.inbox.accepted(link);
-        receive(link, new FollowerInfo(acceptedEpoch, LearnerInfo.withRanges(sid, 0)));
+        receive(
+                link,
+                new FollowerInfo(
+                        acceptedEpoch,
+                        LearnerInfo.ofZabra(sid, 0, false, LeaderPreference.NORMAL)));
         return link;
     }
 

@@ -106,9 +106,9 @@ public final class Simulation {
         List<String> names = sids.stream().map(sid -> "s" + sid).toList();
         List<Member> candidates =
                 changes ? sids.stream().map(Ensembles::candidate).toList() : List.of();
-        // In some seeds, this server behaves like an older release, or like an old ZooKeeper.
-        int older = dice.named("older").between(1, 8 * servers);
-        boolean fast = servers > 1 && wanted.failoverMillis() > 0 && older > names.size();
+        // In some seeds, this server has no fast failover, and may join like ZooKeeper.
+        int slow = dice.named("older").between(1, 8 * servers);
+        boolean fast = servers > 1 && wanted.failoverMillis() > 0 && slow > names.size();
         machineOptions = wanted.withTiming(fast);
         checks = checks(dice, membership, names, fast);
         for (int sid : sids) {
@@ -117,10 +117,10 @@ public final class Simulation {
                             ? membership
                             : Ensembles.with(membership, candidates.get(sid - 1));
             var place = new MachineOptions.Place(sid, known, changes);
-            MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
+            MachineOptions own = sid == slow ? machineOptions.withoutFailover() : machineOptions;
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
-        addZooKeeperInSomeSeeds(dice, older);
+        addZooKeeperInSomeSeeds(dice, slow);
         slowReadsInSomeSeeds(dice.named("files"));
         pauses =
                 Pauses.areChosen(options, machineOptions) && !changes
@@ -187,12 +187,12 @@ public final class Simulation {
         return made;
     }
 
-    private void addZooKeeperInSomeSeeds(Dice dice, int older) {
+    private void addZooKeeperInSomeSeeds(Dice dice, int slow) {
         if (dice.named("id").oneIn(3)) {
             machines.forEach(Machine::writeNoId);
         }
-        if (older <= machines.size() && dice.named("zookeeper").oneIn(2)) {
-            machines.get(older - 1).joinLikeOldZooKeeper();
+        if (slow <= machines.size() && dice.named("zookeeper").oneIn(2)) {
+            machines.get(slow - 1).joinLikeOldZooKeeper();
         }
     }
 

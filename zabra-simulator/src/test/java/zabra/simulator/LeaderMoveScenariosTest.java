@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.quorum.LeaderPreference;
-import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
@@ -198,21 +197,6 @@ final class LeaderMoveScenariosTest {
     void theLeaderStaysIfAFollowerCannotStoreAnEpoch() {
         assertThat(refused(second, third::fillDataDisk).verdict())
                 .isEqualTo(MoveVerdict.CANNOT_WRITE);
-    }
-
-    @Test
-    void theLeaderStaysIfAMemberRunsAnOlderRelease() {
-        ensemble.rewrite(message ->
-                message instanceof QuorumMessage.FollowerInfo(long epoch, LearnerInfo info)
-                        ? new QuorumMessage.FollowerInfo(
-                                epoch,
-                                LearnerInfo.withRanges(info.sid(), info.configVersion())
-                                        .withHeartbeats(true))
-                        : message);
-        restart(third, LeaderPreference.NORMAL);
-        assertThat(refused(second, () -> {}))
-                .isEqualTo(new MoveAnswer(MoveVerdict.OLD_MEMBER, third.sid()));
-        assertThat(ensemble.sent(QuorumMessage.Probe.class)).isEmpty();
     }
 
     @Test

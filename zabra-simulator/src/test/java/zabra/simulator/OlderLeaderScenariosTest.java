@@ -12,13 +12,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.client.SimulatedClient.Xids;
 import zabra.simulator.machine.Machine;
 
-/** Followers whose leader does not tell them of moves, as ZooKeeper and Zabra 0.2.0 do not. */
+/** Followers whose leader does not tell them of moves, as ZooKeeper does not. */
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4, 5})
 final class OlderLeaderScenariosTest {
@@ -41,9 +42,10 @@ final class OlderLeaderScenariosTest {
 
     private static QuorumMessage withoutMoves(QuorumMessage message) {
         return switch (message) {
-            case QuorumMessage.LeaderInfo m ->
-                    new QuorumMessage.LeaderInfo(
-                            m.epoch(), m.protocolVersion(), m.ranges(), false, false);
+            // The leader then answers as ZooKeeper does.
+            case QuorumMessage.FollowerInfo(long epoch, LearnerInfo info) ->
+                    new QuorumMessage.FollowerInfo(
+                            epoch, LearnerInfo.of(info.sid(), info.configVersion()));
             case QuorumMessage.Revalidated m ->
                     new QuorumMessage.Revalidated(m.sessionId(), m.valid());
             default -> message;

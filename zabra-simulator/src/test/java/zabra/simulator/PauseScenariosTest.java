@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
@@ -79,7 +80,9 @@ final class PauseScenariosTest {
         return message instanceof QuorumMessage.FollowerInfo(long epoch, LearnerInfo info)
                         && info.sid() == 1
                 ? new QuorumMessage.FollowerInfo(
-                        epoch, LearnerInfo.withRanges(1, info.configVersion()))
+                        epoch,
+                        LearnerInfo.ofZabra(
+                                1, info.configVersion(), false, LeaderPreference.NORMAL))
                 : message;
     }
 

@@ -252,7 +252,7 @@ public final class Election {
         }
     }
 
-    /** Asks all voters what they do. ZooKeeper and older releases do not answer. */
+    /** Asks all voters what they do. ZooKeeper does not answer. */
     public void query() {
         forOtherVoters(voter -> effects.send(voter, notification(vote.round()).asQuery()));
     }

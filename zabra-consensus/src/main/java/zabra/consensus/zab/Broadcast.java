@@ -240,7 +240,7 @@ final class Broadcast {
         for (LearnerState learner : learners) {
             if (!learner.isFollower()) {
                 inform(learner, from, upTo);
-            } else if (learner.hasRanges()) {
+            } else if (learner.isZabra()) {
                 learner.link().send(last);
             } else {
                 for (long zxid = from + 1; zxid < upTo; zxid++) {

@@ -76,7 +76,7 @@ final class Callers {
             link.close();
         } else {
             who.said.add(message);
-            boolean patient = message instanceof FollowerInfo(_, LearnerInfo info) && info.ranges();
+            boolean patient = message instanceof FollowerInfo(_, LearnerInfo info) && info.zabra();
             if (epoch != 0 && patient) {
                 who.invited = true;
                 link.send(new LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION, true));

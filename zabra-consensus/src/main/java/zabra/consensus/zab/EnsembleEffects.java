@@ -151,9 +151,6 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /** The role has changed. If the server was serving clients, it stops. */
     void role(Role role);
 
-    /** Precedes {@link #serve}. See {@link QuorumMessage.LeaderInfo#recordsMoves}. */
-    default void leaderRecordsMoves(boolean records) {}
-
     /**
      * Serve clients from now on: an epoch is established, and this server is part of it. Everything
      * that was delivered is committed.
@@ -198,8 +195,11 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /** An answer of the leader: {@link QuorumMessage.Revalidated} or {@link QuorumMessage.Sync}. */
     void fromLeader(QuorumMessage message);
 
-    /** The sessions that this server has heard from since the last call, for the leader. */
-    List<SessionTouch> takeTouches();
+    /**
+     * The sessions that this server has heard from since the last call, for the leader. Only Zabra
+     * may get {@link SessionTouch#unanswered}.
+     */
+    List<SessionTouch> takeTouches(boolean leaderIsZabra);
 
     /**
      * Like {@link #deliver}, but these transactions may still be removed, because this server is

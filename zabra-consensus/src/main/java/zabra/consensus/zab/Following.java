@@ -42,7 +42,7 @@ final class Following implements Phase {
     private final long leader;
     private final long epoch;
     private final Link link;
-    private final boolean ranges;
+    private final boolean leaderIsZabra;
     private final boolean observes;
     private final Proposals proposals;
     private final Acknowledgements acknowledgements;
@@ -54,15 +54,10 @@ final class Following implements Phase {
     private final ArrayDeque<Consumer<MoveAnswer>> movers = new ArrayDeque<>();
 
     private long heardAt;
-    private boolean movable;
     private boolean broken;
-
-    /** Only a leader that sends probes accepts a repeated FOLLOWERINFO. */
-    private boolean probed;
 
     /**
      * @param link to the leader, which has sent UPTODATE
-     * @param ranges whether one acknowledgement, and one commit, covers all before it
      * @param observes whether this server observes
      * @param proposals what the leader has sent so far
      */
@@ -71,7 +66,7 @@ final class Following implements Phase {
             long leader,
             long epoch,
             Link link,
-            boolean ranges,
+            boolean leaderIsZabra,
             boolean observes,
             Proposals proposals) {
         this.member = member;
@@ -79,22 +74,20 @@ final class Following implements Phase {
         this.leader = leader;
         this.epoch = epoch;
         this.link = link;
-        this.ranges = ranges;
+        this.leaderIsZabra = leaderIsZabra;
         this.observes = observes;
         this.proposals = proposals;
         acknowledgements =
-                new Acknowledgements(link, epoch, ranges, observes, history.lastLogged());
+                new Acknowledgements(link, epoch, leaderIsZabra, observes, history.lastLogged());
         leaderChange = new LeaderChange(member, leader, epoch);
-        watch = new LeaderWatch(member, leader, epoch);
+        watch = new LeaderWatch(member, leader, epoch, leaderIsZabra);
         diskLag = member.newDiskLag();
     }
 
     /**
      * @param heartbeats null if the leader has announced none
-     * @param movable whether the leader understands requests to move it
      */
-    void start(Heartbeats heartbeats, boolean movable) {
-        this.movable = movable;
+    void start(Heartbeats heartbeats) {
         watch.configure(heartbeats);
         heardAt = member.now();
         link.send(new Ack(Zxid.of(epoch, 0)));
@@ -103,6 +96,7 @@ final class Following implements Phase {
         member.voting().established(epoch);
         member.effects().serve(leader, epoch);
         proposals.goLive();
+        reportPreference();
         member.shutdown().resigned();
     }
 
@@ -123,7 +117,7 @@ final class Following implements Phase {
         if (broken) {
             return;
         }
-        if (member.shutdown().hasBegun() && ranges) {
+        if (member.shutdown().hasBegun() && leaderIsZabra) {
             // Tells a Zabra leader that this is a planned stop.
             link.send(new Leaving());
             member.closingLinks().add(link);
@@ -205,27 +199,24 @@ final class Following implements Phase {
 
     /** See {@link Zab#moveLeader}. */
     void moveLeader(MoveLeader request, Consumer<MoveAnswer> answer) {
-        if (movable) {
+        if (leaderIsZabra) {
             movers.add(answer);
             link.send(request);
         } else {
             boolean leads = request.successor() == leader;
             answer.accept(
-                    new MoveAnswer(leads ? MoveVerdict.LEADS : MoveVerdict.OLD_LEADER, leader));
+                    new MoveAnswer(
+                            leads ? MoveVerdict.LEADS : MoveVerdict.ZOOKEEPER_LEADS, leader));
         }
     }
 
     private void probe(long round, long target) {
-        if (!probed) {
-            probed = true;
-            reportPreference();
-        }
         member.effects().probe(target, problem -> link.send(new Probed(round, target, problem)));
     }
 
     /** Tells the leader a preference that may have changed since this server has connected. */
     void reportPreference() {
-        if (probed && !observes && member.preferences().hasChanged()) {
+        if (leaderIsZabra && !observes && member.preferences().hasChanged()) {
             link.send(Introduction.by(member, false));
         }
     }
@@ -252,13 +243,13 @@ final class Following implements Phase {
             case Heartbeats m -> watch.configure(m);
             case Sync _, Revalidated _ -> member.effects().fromLeader(message);
             case MoveAnswer m when !movers.isEmpty() -> movers.remove().accept(m);
-            case Probe(long round, long target) when ranges -> probe(round, target);
-            case Prepare m when ranges -> {
+            case Probe(long round, long target) when leaderIsZabra -> probe(round, target);
+            case Prepare m when leaderIsZabra -> {
                 if (!leaderChange.prepare(m)) {
                     throw new Breach("it sent " + m + " in epoch " + epoch);
                 }
             }
-            case HandOver m when ranges -> {
+            case HandOver m when leaderIsZabra -> {
                 if (!leaderChange.handOver(m)) {
                     throw new Breach(
                             "it sent " + m + " after " + Zxid.toString(history.lastLogged()));

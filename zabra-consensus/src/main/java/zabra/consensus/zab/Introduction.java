@@ -1,6 +1,5 @@
 package zabra.consensus.zab;
 
-import java.util.Optional;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage;
@@ -12,32 +11,30 @@ import zabra.protocol.quorum.QuorumMessage.ObserverInfo;
  *
  * @param sid its number; negative if it has none
  * @param follower whether it acknowledges proposals; an observer does not
- * @param ranges whether one acknowledgement, and one commit, covers all before it
+ * @param zabra whether it is Zabra, and not ZooKeeper
  * @param heartbeats whether both sides support the fast failover
  * @param acceptedEpoch the greatest epoch that it has accepted
- * @param preference empty for ZooKeeper and older releases
- * @param probes whether it answers probes
  */
 record Introduction(
         long sid,
         boolean follower,
-        boolean ranges,
+        boolean zabra,
         boolean heartbeats,
         long acceptedEpoch,
-        Optional<LeaderPreference> preference,
-        boolean probes) {
-    Introduction withPreference(Optional<LeaderPreference> other) {
-        return new Introduction(sid, follower, ranges, heartbeats, acceptedEpoch, other, probes);
+        LeaderPreference preference) {
+    Introduction withPreference(LeaderPreference other) {
+        return new Introduction(sid, follower, zabra, heartbeats, acceptedEpoch, other);
     }
 
     /** The first message of this server. */
     static QuorumMessage by(PhaseContext member, boolean observes) {
         long acceptedEpoch = member.history().acceptedEpoch();
         LearnerInfo info =
-                LearnerInfo.withRanges(member.options().sid(), member.roster().current().version())
-                        .withHeartbeats(member.failover().isEnabled())
-                        .withPreference(Optional.of(member.preferences().own()))
-                        .withProbes();
+                LearnerInfo.ofZabra(
+                        member.options().sid(),
+                        member.roster().current().version(),
+                        member.failover().isEnabled(),
+                        member.preferences().own());
         return observes
                 ? new ObserverInfo(acceptedEpoch, info)
                 : new FollowerInfo(acceptedEpoch, info);
@@ -82,11 +79,10 @@ record Introduction(
         return new Introduction(
                 sid,
                 follower,
-                info.ranges(),
+                info.zabra(),
                 heartbeats,
                 // An empty ZooKeeper with db.autocreate=false reports -1.
                 Math.max(0, acceptedEpoch),
-                info.preference(),
-                info.probes());
+                info.preference());
     }
 }

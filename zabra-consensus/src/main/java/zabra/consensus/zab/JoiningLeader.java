@@ -59,9 +59,7 @@ final class JoiningLeader implements Phase {
     private Dialing dialing;
     private Link link;
     private long epoch;
-    private boolean ranges;
-    private boolean recordsMoves;
-    private boolean movable;
+    private boolean leaderIsZabra;
 
     /** An epoch that is reserved for this leader, on disk, and for nobody else; 0 for none. */
     private long reserved;
@@ -267,9 +265,7 @@ final class JoiningLeader implements Phase {
             throw unexpected(message);
         }
         epoch = info.epoch();
-        ranges = info.ranges();
-        recordsMoves = info.recordsMoves();
-        movable = info.movable();
+        leaderIsZabra = info.zabra();
         long accepted = history.acceptedEpoch();
         if (epoch <= 0
                 || epoch > PhaseContext.EPOCH_MAX
@@ -373,7 +369,7 @@ final class JoiningLeader implements Phase {
             return 0;
         }
         // A Zabra leader never removes a transaction of its own epoch.
-        boolean own = ranges && Zxid.epoch(history.lastLogged()) == epoch;
+        boolean own = leaderIsZabra && Zxid.epoch(history.lastLogged()) == epoch;
         return own ? history.lastLogged() : history.committed();
     }
 
@@ -425,7 +421,8 @@ final class JoiningLeader implements Phase {
             ReplicaQuestions.Comparison comparison =
                     history.hasData()
                             ? member.replica()
-                                    .compareSnapshot(required(), history.lastLogged(), ranges)
+                                    .compareSnapshot(
+                                            required(), history.lastLogged(), leaderIsZabra)
                             : ReplicaQuestions.Comparison.UNKNOWN;
             if (comparison.difference().isPresent()) {
                 refuse(comparison.difference().get());
@@ -433,13 +430,13 @@ final class JoiningLeader implements Phase {
             }
             member.roster().replaced(membership);
             stage = LearningStage.INSTALLING;
-            history.install(link, snapshot, ranges, comparison.containsOwn());
+            history.install(link, snapshot, leaderIsZabra, comparison.containsOwn());
         }
     }
 
     private void synchronize() {
         stage = LearningStage.SYNCHRONIZING;
-        proposals = new Proposals(history, member.replica(), epoch, ranges, snapshot);
+        proposals = new Proposals(history, member.replica(), epoch, leaderIsZabra, snapshot);
     }
 
     private void onSynchronizing(QuorumMessage message) throws Breach {
@@ -523,10 +520,9 @@ final class JoiningLeader implements Phase {
         }
         stage = LearningStage.OVER;
         Following following =
-                new Following(member, leader, epoch, link, ranges, observes, proposals);
+                new Following(member, leader, epoch, link, leaderIsZabra, observes, proposals);
         member.joined(following);
-        member.effects().leaderRecordsMoves(recordsMoves);
-        following.start(heartbeats, movable);
+        following.start(heartbeats);
     }
 
     @Override
@@ -589,7 +585,7 @@ final class JoiningLeader implements Phase {
     }
 
     private long nextSignOfLife() {
-        return ranges ? deadline.nextSignOfLife(stage) : Learners.NEVER;
+        return leaderIsZabra ? deadline.nextSignOfLife(stage) : Learners.NEVER;
     }
 
     @Override

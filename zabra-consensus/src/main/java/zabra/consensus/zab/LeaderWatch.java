@@ -2,7 +2,6 @@ package zabra.consensus.zab;
 
 import java.util.List;
 import java.util.OptionalLong;
-import zabra.consensus.election.Election;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -27,6 +26,7 @@ final class LeaderWatch {
     private final Pace pace;
     private final long leader;
     private final long epoch;
+    private final boolean leaderIsZabra;
 
     private final PingReplies replies = new PingReplies();
 
@@ -46,10 +46,11 @@ final class LeaderWatch {
     /** Since when a quorum has lost the leader whose disk hangs. */
     private long agreedSince;
 
-    LeaderWatch(PhaseContext member, long leader, long epoch) {
+    LeaderWatch(PhaseContext member, long leader, long epoch, boolean leaderIsZabra) {
         this.member = member;
         this.leader = leader;
         this.epoch = epoch;
+        this.leaderIsZabra = leaderIsZabra;
         failover = member.failover();
         pace = member.pace();
         reports = new LossReports(member, leader);
@@ -93,7 +94,7 @@ final class LeaderWatch {
 
     /** This server answers a ping on the link. Returns the sessions for the reply. */
     List<SessionTouch> reply() {
-        List<SessionTouch> active = member.effects().takeTouches();
+        List<SessionTouch> active = member.effects().takeTouches(leaderIsZabra);
         return expectsLeases ? replies.sendOnLink(active, member.now()) : active;
     }
 
@@ -114,7 +115,8 @@ final class LeaderWatch {
         delayedUntil = pace.running() + failover.timeoutMillis();
         if (message instanceof LeaseMessage.Ping(_, long round)) {
             List<SessionTouch> touches =
-                    replies.sendOnElection(member.effects().takeTouches(), round, member.now());
+                    replies.sendOnElection(
+                            member.effects().takeTouches(leaderIsZabra), round, member.now());
             member.effects().sendLease(leader, new LeaseMessage.Reply(epoch, round, touches));
         } else if (message instanceof LeaseMessage.Lease(_, long round, int ageMillis)) {
             replies.leasedOnElection(round).ifPresent(repliedAt -> renew(repliedAt, ageMillis));
@@ -159,20 +161,9 @@ final class LeaderWatch {
                         || vote.state() == PeerState.LOOKING
                         || vote.leader() != leader
                         || vote.peerEpoch() > epoch;
-        if (lost && !(from == leader && isWinningVote(vote))) {
+        if (lost) {
             reports.add(from, vote);
         }
-    }
-
-    /**
-     * A leader before release 0.7.0 repeats its winning vote on each new election connection. That
-     * vote names an earlier epoch, unlike the first vote of a leader that has restarted.
-     */
-    private boolean isWinningVote(Notification vote) {
-        return vote.state() == PeerState.LOOKING
-                && vote.zxid() != Election.NO_DATABASE
-                && vote.electionEpoch() <= member.voting().round()
-                && vote.peerEpoch() < epoch;
     }
 
     /** Queries the voters if that is due, and ends the calling phase if the leader is gone. */

@@ -215,7 +215,7 @@ final class Leading implements Phase, Leader {
             stepDown.probed(learner, answer);
             links.answered(learner.sid(), answer);
         } else if (message instanceof QuorumMessage.FollowerInfo repeated
-                && learner.supportsProbes()) {
+                && learner.supportsHandover()) {
             learner.setPreference(repeated.info().preference());
         } else if (message instanceof MoveLeader request) {
             moveLeader(request, learner::send);
@@ -347,7 +347,6 @@ final class Leading implements Phase, Leader {
         synchronizer.established();
         broadcast.established();
         member.voting().established(epoch);
-        member.effects().leaderRecordsMoves(true);
         member.effects().serve(sid, epoch);
         learners.at(LearnerState.Stage.SYNCHRONIZED).forEach(broadcast::serve);
     }
@@ -534,6 +533,6 @@ final class Leading implements Phase, Leader {
     /** See {@link Zab#isZabra}. */
     boolean isZabra(Link link) {
         LearnerState learner = learners.get(link);
-        return learner != null && learner.hasRanges();
+        return learner != null && learner.isZabra();
     }
 }

@@ -95,7 +95,7 @@ final class LearnerHandshake {
                             new LeaderInfo(
                                     leading.epoch(),
                                     LearnerInfo.PROTOCOL_VERSION,
-                                    learner.hasRanges()));
+                                    learner.isZabra()));
         }
     }
 
@@ -108,7 +108,7 @@ final class LearnerHandshake {
     }
 
     private void onSynchronizing(LearnerState learner, QuorumMessage message) throws Breach {
-        if (message instanceof PingReply && learner.hasRanges()) {
+        if (message instanceof PingReply && learner.isZabra()) {
             leading.progress(learner.link());
         } else if (message instanceof Ack(long zxid) && zxid == Zxid.of(leading.epoch(), 0)) {
             learner.enter(LearnerState.Stage.SYNCHRONIZED, member.now());

@@ -1,7 +1,6 @@
 package zabra.consensus.zab;
 
 import java.util.ArrayDeque;
-import java.util.Optional;
 import zabra.consensus.quorum.Roster;
 import zabra.consensus.zab.handover.Leader;
 import zabra.protocol.quorum.LeaderPreference;
@@ -116,20 +115,15 @@ final class LearnerState implements Leader.Learner {
 
     @Override
     public boolean supportsHandover() {
-        return isServing() && hasRanges();
+        return isServing() && isZabra();
     }
 
     @Override
-    public boolean supportsProbes() {
-        return supportsHandover() && introduction.probes();
-    }
-
-    @Override
-    public Optional<LeaderPreference> preference() {
+    public LeaderPreference preference() {
         return introduction.preference();
     }
 
-    void setPreference(Optional<LeaderPreference> preference) {
+    void setPreference(LeaderPreference preference) {
         introduction = introduction.withPreference(preference);
     }
 
@@ -190,8 +184,8 @@ final class LearnerState implements Leader.Learner {
         return introduction.follower() && roster.isVoter(introduction.sid());
     }
 
-    boolean hasRanges() {
-        return introduction.ranges();
+    boolean isZabra() {
+        return introduction.zabra();
     }
 
     boolean hasHeartbeats() {

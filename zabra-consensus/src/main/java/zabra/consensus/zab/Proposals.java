@@ -28,7 +28,7 @@ final class Proposals {
     private final History history;
     private final ReplicaQuestions replica;
     private final long epoch;
-    private final boolean ranges;
+    private final boolean leaderIsZabra;
     private final long snapshot;
     private final ArrayDeque<Proposal> pending = new ArrayDeque<>();
     private final ArrayDeque<Proposal> committedWhileHolding = new ArrayDeque<>();
@@ -42,16 +42,20 @@ final class Proposals {
 
     /**
      * @param history ends where the leader's transactions will begin
-     * @param ranges whether a commit covers all before it
+     * @param leaderIsZabra if so, a commit covers all transactions before it
      * @param snapshot the zxid of a state that was installed before; its transactions may come
      *     again; -1 if there was none
      */
     Proposals(
-            History history, ReplicaQuestions replica, long epoch, boolean ranges, long snapshot) {
+            History history,
+            ReplicaQuestions replica,
+            long epoch,
+            boolean leaderIsZabra,
+            long snapshot) {
         this.history = history;
         this.replica = replica;
         this.epoch = epoch;
-        this.ranges = ranges;
+        this.leaderIsZabra = leaderIsZabra;
         this.snapshot = snapshot;
         received = history.lastLogged();
         committed = received;
@@ -78,7 +82,7 @@ final class Proposals {
             throw new Breach(
                     "it proposed " + Zxid.toString(zxid) + " after " + Zxid.toString(received));
         }
-        if (!ranges && snapshot < 0 && Zxid.epoch(zxid) != Zxid.epoch(received)) {
+        if (!leaderIsZabra && snapshot < 0 && Zxid.epoch(zxid) != Zxid.epoch(received)) {
             compareAgain(zxid);
         }
         if (!compared) {
@@ -147,7 +151,7 @@ final class Proposals {
         }
         Proposal head = pending.peek();
         if (head == null
-                || (ranges ? zxid < head.zxid() || zxid > received : zxid != head.zxid())) {
+                || (leaderIsZabra ? zxid < head.zxid() || zxid > received : zxid != head.zxid())) {
             throw new Breach(
                     "it committed "
                             + Zxid.toString(zxid)
@@ -174,7 +178,7 @@ final class Proposals {
         }
         switch (stage) {
             case SYNCHRONIZING -> {
-                if (ranges && Zxid.epoch(committed) == epoch) {
+                if (leaderIsZabra && Zxid.epoch(committed) == epoch) {
                     // The epoch is established. Held clients need not wait for UPTODATE, and so
                     // the transactions need not fit into memory.
                     history.deliver(committed);

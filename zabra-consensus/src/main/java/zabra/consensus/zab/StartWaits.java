@@ -35,15 +35,10 @@ final class StartWaits {
         timing = member.options().timing();
     }
 
-    /**
-     * The votes of release 0.6.0 have no mark. Such a server has the fast failover if the last
-     * epoch had it, unless the server has restarted since.
-     */
     void voted(long from, Notification vote) {
         if (vote.fastFailover()) {
             unmarked.remove(from);
-        } else if (member.roster().isMember(from)
-                && (vote.isFirstAfterStart() || !member.failover().isOn())) {
+        } else if (member.roster().isMember(from)) {
             unmarked.add(from);
         }
     }

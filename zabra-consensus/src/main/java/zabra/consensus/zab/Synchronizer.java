@@ -76,7 +76,7 @@ final class Synchronizer {
                         history.window(),
                         committed,
                         member.options().sync().alwaysSnapshot(),
-                        learner.hasRanges());
+                        learner.isZabra());
         if (plan instanceof SyncPlan.Locate && mayHoldClients(learner)) {
             located(learner, history.window().previousEnd());
         } else if (plan instanceof SyncPlan.Locate) {
@@ -105,7 +105,7 @@ final class Synchronizer {
         long committed = committed();
         send(
                 learner,
-                SyncPlan.located(learner.lastZxid(), found, committed, learner.hasRanges()),
+                SyncPlan.located(learner.lastZxid(), found, committed, learner.isZabra()),
                 committed);
     }
 

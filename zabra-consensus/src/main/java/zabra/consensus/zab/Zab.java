@@ -355,7 +355,6 @@ public final class Zab implements Consensus {
         }
     }
 
-    /** A leader before release 0.5.0 learns the new preference when this server joins it again. */
     public void setPreference(LeaderPreference preference) {
         if (roles.preferences().change(preference)) {
             reportPreference();

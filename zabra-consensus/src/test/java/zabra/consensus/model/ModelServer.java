@@ -420,7 +420,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     public void fromLeader(QuorumMessage message) {}
 
     @Override
-    public List<SessionTouch> takeTouches() {
+    public List<SessionTouch> takeTouches(boolean leaderIsZabra) {
         return List.of();
     }
 

@@ -502,7 +502,7 @@ final class Ensemble {
         public void fromLeader(QuorumMessage message) {}
 
         @Override
-        public List<SessionTouch> takeTouches() {
+        public List<SessionTouch> takeTouches(boolean leaderIsZabra) {
             return List.of();
         }
 

@@ -50,7 +50,7 @@ final class HandoverLinksTest {
         prepare(1);
         RecordedLink zabra = server.connect(2, 2, true);
         RecordedLink zooKeeper = server.connect(3, 2, false);
-        assertThat(server.asked()).containsExactly("link2 LEADERINFO 3 ranges");
+        assertThat(server.asked()).containsExactly("link2 LEADERINFO 3 zabra");
 
         zabra.says(new AckEpoch(z(1, 2), 2));
         zooKeeper.says(new AckEpoch(z(1, 2), 2));
@@ -178,12 +178,18 @@ final class HandoverLinksTest {
         assertThat(server.asked()).containsExactly("link1 close");
     }
 
+    /** Nobody answers the probes, so the leader asks its successor after a quarter of a tick. */
+    private void resignWithoutProof() {
+        server.zab.resign();
+        server.passStepwise(Recorder.TICK / 4);
+    }
+
     @Test
     void theOldLeaderClosesTheLinksThatItsFollowersHaveLeftOpen() {
         server = new Recorder(3, STATE);
         RecordedLink first = server.establish(true);
         RecordedLink second = server.join(2);
-        server.zab.resign();
+        resignWithoutProof();
         second.says(new Prepared(3));
         first.says(new Prepared(3));
         server.zab.onAcceptedEpochStored(3);
@@ -199,7 +205,7 @@ final class HandoverLinksTest {
         server = new Recorder(3, STATE);
         server.establish(true);
         RecordedLink second = server.join(2);
-        server.zab.resign();
+        resignWithoutProof();
         server.zab.onClosed(second);
         assertThat(server.asked()).endsWith("resigned");
         assertThat(server.zab.isPrimary()).isTrue();
@@ -210,7 +216,7 @@ final class HandoverLinksTest {
         server = new Recorder(3, STATE);
         RecordedLink first = server.establish(true);
         RecordedLink second = server.join(2);
-        server.zab.resign();
+        resignWithoutProof();
         second.says(new Prepared(3));
         first.says(new Prepared(3));
         server.zab.onClosed(first);
@@ -227,7 +233,7 @@ final class HandoverLinksTest {
         server = new Recorder(3, STATE, _ -> ZabOptions.of(3, weighted, Recorder.TICK, 10, 5));
         server.establish(true);
         server.join(2);
-        server.zab.resign();
+        resignWithoutProof();
         assertThat(server.asked()).startsWith("link1 " + new Prepare(1, 3));
     }
 

@@ -12,10 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Recorder.RecordedLink;
-import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Commit;
@@ -23,7 +21,6 @@ import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.Inform;
 import zabra.protocol.quorum.QuorumMessage.InformAndActivate;
-import zabra.protocol.quorum.QuorumMessage.LeaderInfo;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.Revalidated;
@@ -157,18 +154,6 @@ final class JoiningRulesTest {
         RecordedLink link = follower.serve(new Sync(), answer);
         link.says(new Sync(), answer);
         assertThat(follower.asked()).containsExactly("from leader Sync", "from leader Revalidated");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theReplicaLearnsWhetherTheLeaderRecordsMoves(boolean records) {
-        RecordedLink link =
-                follower.promise(
-                        new LeaderInfo(2, LearnerInfo.PROTOCOL_VERSION, true, records, records));
-        link.says(new Diff(z(1, 2)), NEW_LEADER);
-        follower.zab.onCurrentEpochStored(2);
-        link.says(new UpToDate());
-        assertThat(follower.told()).containsExactly("records moves " + records);
     }
 
     @Test

@@ -145,7 +145,7 @@ final class LeadingRulesTest {
         leader.zab.onVote(1, vote);
         leader.zab.onVote(2, vote);
         leader.connect(1, 2, true);
-        assertThat(leader.asked()).endsWith("accepted epoch 6", "link4 LEADERINFO 6 ranges");
+        assertThat(leader.asked()).endsWith("accepted epoch 6", "link4 LEADERINFO 6 zabra");
     }
 
     @Test
@@ -265,10 +265,10 @@ final class LeadingRulesTest {
             leader.zab.durable(z(2, 1));
         }
         // These followers have no leases, so the leader waits for syncLimit.
-        assertThat(
-                        pass(SYNC_MILLIS + Recorder.TICK / 2, first, second)
-                                .contains("link2 " + new Prepare(2, 3)))
+        assertThat(pass(SYNC_MILLIS + Recorder.TICK / 2, first, second).contains("probe 2"))
                 .isEqualTo(hangs);
+        leader.passStepwise(Recorder.TICK / 4);
+        assertThat(leader.asked().contains("link2 " + new Prepare(2, 3))).isEqualTo(hangs);
 
         second.says(new Prepared(3));
         first.says(new Prepared(3));

@@ -7,6 +7,7 @@ import static zabra.consensus.zab.Recorder.z;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.zab.Recorder.RecordedLink;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -30,13 +31,13 @@ final class LeadingTest {
     }
 
     /** Epoch 2 is promised by server 1, and on this disk. */
-    private void gather(boolean ranges) {
-        first = leader.gather(ranges);
+    private void gather(boolean zabra) {
+        first = leader.gather(zabra);
     }
 
     /** Epoch 2 is established with server 1. */
-    private void establish(boolean ranges) {
-        first = leader.establish(ranges);
+    private void establish(boolean zabra) {
+        first = leader.establish(zabra);
     }
 
     private void propose() {
@@ -471,7 +472,8 @@ final class LeadingTest {
         RecordedLink again = leader.new RecordedLink();
         leader.zab.onAccepted(again);
         again.says(
-                new QuorumMessage.ObserverInfo(2, LearnerInfo.withRanges(1, 0)),
+                new QuorumMessage.ObserverInfo(
+                        2, LearnerInfo.ofZabra(1, 0, false, LeaderPreference.NORMAL)),
                 new AckEpoch(-1, AckEpoch.ALREADY_ACCEPTED));
         assertThat(leader.asked()).anyMatch(line -> line.contains("NEWLEADER"));
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.OpCode;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
@@ -31,7 +32,8 @@ final class LeasesTest {
     private long newLeaderSent;
 
     private RecordedLink connect(long sid, boolean heartbeats) {
-        return leader.connect(sid, 1, LearnerInfo.withRanges(sid, 0).withHeartbeats(heartbeats));
+        return leader.connect(
+                sid, 1, LearnerInfo.ofZabra(sid, 0, heartbeats, LeaderPreference.NORMAL));
     }
 
     /** The follower's disk takes 70 ms. */
@@ -68,7 +70,7 @@ final class LeasesTest {
     @Test
     void theFirstCountsFromBeforeNewLeaderWasSent() {
         assertThat(leader.lease).isEqualTo(newLeaderSent);
-        assertThat(leader.told()).containsExactly("records moves true");
+        assertThat(leader.told()).isEmpty();
         assertThat(leader.asked())
                 .containsExactly(
                         "serve 3 in 2",

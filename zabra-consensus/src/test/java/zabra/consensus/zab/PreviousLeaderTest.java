@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.OpCode;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
@@ -58,7 +59,8 @@ final class PreviousLeaderTest {
 
     private List<String> returnsWith(long lastZxid, boolean heartbeats) {
         RecordedLink link =
-                server.connect(3, 2, LearnerInfo.withRanges(3, 0).withHeartbeats(heartbeats));
+                server.connect(
+                        3, 2, LearnerInfo.ofZabra(3, 0, heartbeats, LeaderPreference.NORMAL));
         server.forget();
         link.says(new AckEpoch(lastZxid, 2));
         return server.asked();

@@ -15,6 +15,7 @@ import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
@@ -262,11 +263,13 @@ final class Recorder implements EnsembleEffects {
     }
 
     /** Somebody connects, and says who it is. */
-    RecordedLink connect(long other, long acceptedEpoch, boolean ranges) {
+    RecordedLink connect(long other, long acceptedEpoch, boolean zabra) {
         return connect(
                 other,
                 acceptedEpoch,
-                ranges ? LearnerInfo.withRanges(other, 0) : LearnerInfo.of(other, 0));
+                zabra
+                        ? LearnerInfo.ofZabra(other, 0, false, LeaderPreference.NORMAL)
+                        : LearnerInfo.of(other, 0));
     }
 
     RecordedLink connect(long other, long acceptedEpoch, LearnerInfo info) {
@@ -283,17 +286,17 @@ final class Recorder implements EnsembleEffects {
      * Leads; epoch 2 is promised by server 1, whose link this is, and on this disk. Of a machine
      * whose history ends at 1:2.
      */
-    RecordedLink gather(boolean ranges) {
+    RecordedLink gather(boolean zabra) {
         lead(z(1, 2), 1);
-        RecordedLink first = connect(1, 1, ranges);
+        RecordedLink first = connect(1, 1, zabra);
         zab.onAcceptedEpochStored(2);
         asked();
         return first;
     }
 
     /** Goes on from there until epoch 2 is established with server 1; the ping is answered. */
-    RecordedLink establish(boolean ranges) {
-        RecordedLink first = gather(ranges);
+    RecordedLink establish(boolean zabra) {
+        RecordedLink first = gather(zabra);
         first.says(new QuorumMessage.AckEpoch(z(1, 2), 1));
         zab.onCurrentEpochStored(2);
         first.says(new QuorumMessage.Ack(z(2, 0)));
@@ -362,7 +365,7 @@ final class Recorder implements EnsembleEffects {
             case QuorumMessage.Ping m -> "PING " + Zxid.toString(m.zxid());
             case QuorumMessage.PingReply m -> "PING-REPLY " + Zxid.toString(m.zxid());
             case QuorumMessage.LeaderInfo m ->
-                    "LEADERINFO " + m.epoch() + (m.ranges() ? " ranges" : "");
+                    "LEADERINFO " + m.epoch() + (m.zabra() ? " zabra" : "");
             case QuorumMessage.AckEpoch m ->
                     "ACKEPOCH " + Zxid.toString(m.lastZxid()) + " " + m.currentEpoch();
             case QuorumMessage.FollowerInfo m -> "FOLLOWERINFO " + m.acceptedEpoch();
@@ -483,7 +486,7 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public List<SessionTouch> takeTouches() {
+    public List<SessionTouch> takeTouches(boolean leaderIsZabra) {
         return List.of();
     }
 
@@ -567,11 +570,6 @@ final class Recorder implements EnsembleEffects {
     @Override
     public void historySent() {
         told.add("history sent");
-    }
-
-    @Override
-    public void leaderRecordsMoves(boolean records) {
-        told.add("records moves " + records);
     }
 
     @Override

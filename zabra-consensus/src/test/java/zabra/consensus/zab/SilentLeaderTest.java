@@ -344,11 +344,11 @@ final class SilentLeaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1, FOLLOWING", "2, 1, LOOKING", "1, 2, LOOKING"})
-    void theVoteThatHasElectedTheLeaderReportsNoLoss(long round, long epoch, Role then) {
+    @CsvSource({"2, 1", "1, 2"})
+    void aLeaderThatLooksForALeaderReportsItsOwnLoss(long round, long epoch) {
         follower.passStepwise(TIMEOUT);
         follower.zab.onVote(3, Notification.of(PeerState.LOOKING, 3, 0, round, epoch, ""));
-        assertThat(follower.zab.role()).isEqualTo(then);
+        assertThat(follower.zab.role()).isEqualTo(Role.LOOKING);
     }
 
     @Test

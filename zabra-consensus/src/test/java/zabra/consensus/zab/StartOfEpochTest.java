@@ -15,7 +15,6 @@ import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Diff;
-import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Snap;
 
 /** How long server 1 waits for the start of an epoch, as a joining voter or as the elected one. */
@@ -233,18 +232,6 @@ final class StartOfEpochTest {
         elect(3);
         assertThat(server.lastVote.fastFailover()).isFalse();
         assertThat(millisUntilItLooks()).isEqualTo(LIMIT);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false, " + DIAL, "true, " + LIMIT})
-    void anOlderReleaseKeepsTheShortWaitsOfTheLastEpochUntilItRestarts(
-            boolean restarted, long millis) {
-        server = create(TIMEOUT);
-        server.zab.onClosed(server.serve(new Heartbeats(TIMEOUT / 5)));
-        server.zab.onVote(3, Notification.of(PeerState.LOOKING, 3, LAST, restarted ? 1 : 2, 2, ""));
-        server.zab.onVote(2, Notification.of(PeerState.LOOKING, 3, LAST, 2, 2, ""));
-        server.zab.onVote(3, Notification.of(PeerState.LOOKING, 3, LAST, 2, 2, ""));
-        assertThat(millisUntilItLooks()).isEqualTo(millis);
     }
 
     // ---- the elected server

@@ -22,9 +22,9 @@ final class TimeoutTest {
     private final Recorder follower = new Recorder(1, new ZabState(z(1, 2), z(1, 2), 1, 1));
     private final Recorder leader = new Recorder(3, new ZabState(z(1, 2), z(1, 2), 1, 1));
 
-    private RecordedLink followUntilSnap(boolean ranges) {
+    private RecordedLink followUntilSnap(boolean zabra) {
         RecordedLink link = follower.follow();
-        link.says(new LeaderInfo(2, LearnerInfo.PROTOCOL_VERSION, ranges));
+        link.says(new LeaderInfo(2, LearnerInfo.PROTOCOL_VERSION, zabra));
         follower.zab.onAcceptedEpochStored(2);
         link.says(new Snap(z(2, 5)));
         follower.asked();
@@ -72,9 +72,9 @@ final class TimeoutTest {
     }
 
     /** Epoch 2, with a state on its way to server 1, whom a quorum needs. */
-    private RecordedLink leadUntilSnap(boolean ranges) {
+    private RecordedLink leadUntilSnap(boolean zabra) {
         leader.lead(z(1, 2), 1);
-        RecordedLink link = leader.connect(1, 1, ranges);
+        RecordedLink link = leader.connect(1, 1, zabra);
         leader.zab.onAcceptedEpochStored(2);
         link.says(new AckEpoch(0, 0));
         leader.zab.onCurrentEpochStored(2);

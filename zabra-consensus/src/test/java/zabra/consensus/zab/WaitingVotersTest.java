@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.consensus.election.Election;
 import zabra.consensus.zab.Recorder.RecordedLink;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
@@ -30,7 +31,8 @@ final class WaitingVotersTest {
     private RecordedLink synchronize(boolean heartbeats) {
         leader.lead(z(1, 2), 1);
         RecordedLink follower =
-                leader.connect(1, 1, LearnerInfo.withRanges(1, 0).withHeartbeats(heartbeats));
+                leader.connect(
+                        1, 1, LearnerInfo.ofZabra(1, 0, heartbeats, LeaderPreference.NORMAL));
         leader.zab.onAcceptedEpochStored(2);
         follower.says(new AckEpoch(z(1, 2), 1));
         leader.zab.onCurrentEpochStored(2);
@@ -65,7 +67,7 @@ final class WaitingVotersTest {
     void aLeaderElectsWithAVoterThatWaitsForACommitWhichNeedsThatVoter() {
         establish(true);
         leader.zab.propose(Recorder.txn(2, 1));
-        leader.connect(2, 2, LearnerInfo.withRanges(2, 0).withHeartbeats(true))
+        leader.connect(2, 2, LearnerInfo.ofZabra(2, 0, true, LeaderPreference.NORMAL))
                 .says(new AckEpoch(z(2, 1), AckEpoch.ALREADY_ACCEPTED));
 
         assertThat(roleAfter(TIMEOUT - 1)).isEqualTo(Role.LEADING);
@@ -130,7 +132,7 @@ final class WaitingVotersTest {
     void aLeaderStaysIfTheWaitingVoterHasJoinedAndFallsSilentLater() {
         establish(true);
         looks(2, z(1, 1));
-        leader.connect(2, 1, LearnerInfo.withRanges(2, 0).withHeartbeats(true));
+        leader.connect(2, 1, LearnerInfo.ofZabra(2, 0, true, LeaderPreference.NORMAL));
 
         assertThat(roleAfter(4 * TIMEOUT)).isEqualTo(Role.LEADING);
     }

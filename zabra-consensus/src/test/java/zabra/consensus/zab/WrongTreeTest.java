@@ -48,7 +48,7 @@ final class WrongTreeTest {
                         server.answers);
         roles.preferences().setTreeDiffers(true);
         var info = (QuorumMessage.FollowerInfo) Introduction.by(roles, false);
-        assertThat(info.info().preference()).contains(LeaderPreference.LAST_RESORT);
+        assertThat(info.info().preference()).isEqualTo(LeaderPreference.LAST_RESORT);
     }
 
     @Test

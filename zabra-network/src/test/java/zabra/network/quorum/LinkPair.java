@@ -10,6 +10,7 @@ import zabra.network.quorum.TestEnsemble.Server;
 import zabra.peer.ensemble.PeerLink;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Slice;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumCodec;
 import zabra.protocol.quorum.QuorumMessage;
@@ -18,7 +19,8 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /** A leader and a learner, and the two ends of the link between them. */
 record LinkPair(Server learner, PeerLink up, Server leader, PeerLink down) {
-    static final QuorumMessage HELLO = new FollowerInfo(0, LearnerInfo.withRanges(1, 0));
+    static final QuorumMessage HELLO =
+            new FollowerInfo(0, LearnerInfo.ofZabra(1, 0, false, LeaderPreference.NORMAL));
 
     /** Servers 2 and 1, started for it. */
     static LinkPair make(TestEnsemble ensemble) {

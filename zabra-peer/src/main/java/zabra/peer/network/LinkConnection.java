@@ -286,7 +286,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                 return;
             }
             announced = true;
-            if (info.filter(each -> !each.ranges()).isPresent() && isFromMember()) {
+            if (info.filter(each -> !each.zabra()).isPresent() && isFromMember()) {
                 joinsAsZooKeeper = true;
                 output.backlog().begin(port.joinOverflows().getOrDefault(learner, 0));
             }

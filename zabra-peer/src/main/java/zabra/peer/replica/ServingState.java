@@ -51,9 +51,6 @@ final class ServingState {
     /** The last epoch in which this server submitted requests. */
     private long epoch;
 
-    /** Whether the leader of that epoch made a transaction of each move of a session. */
-    private boolean movesRecorded;
-
     private long heldSinceMillis;
 
     /** Whether ZooKeeper would keep its clients until syncLimit, because it would not elect. */
@@ -160,11 +157,6 @@ final class ServingState {
         parts.barriers().abandon();
         parts.applier().applyAll();
         forgetProposals();
-        if (!movesRecorded) {
-            stopHolding(
-                    "the last leader ran an older release, which does not say whether a session"
-                            + " has moved");
-        }
     }
 
     /** No client learns what happened to its open requests. */
@@ -236,15 +228,6 @@ final class ServingState {
             epoch = newEpoch;
             on(leads ? ServingEvent.LEAD : ServingEvent.FOLLOW);
         }
-    }
-
-    /** Precedes {@link #established}. */
-    void setLeaderRecordsMoves(boolean records) {
-        movesRecorded = records;
-    }
-
-    boolean leaderRecordsMoves() {
-        return movesRecorded;
     }
 
     /** The role ends because of a pause or a slow disk, so clients are held for longer. */

@@ -419,9 +419,8 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
-    public List<SessionTouch> takeTouches() {
-        // A leader that records moves is Zabra, so it may get the mark.
-        return parts.sessions().reports().take(serving.leaderRecordsMoves());
+    public List<SessionTouch> takeTouches(boolean leaderIsZabra) {
+        return parts.sessions().reports().take(leaderIsZabra);
     }
 
     // ---- serving
@@ -434,11 +433,6 @@ public final class ZabAdapter implements EnsembleEffects {
             serving.stopHolding("this server is no member, so the next leader may refuse it");
         }
         show(new MemberView(role, false, zab.leader(), zab.currentEpoch()));
-    }
-
-    @Override
-    public void leaderRecordsMoves(boolean records) {
-        serving.setLeaderRecordsMoves(records);
     }
 
     @Override

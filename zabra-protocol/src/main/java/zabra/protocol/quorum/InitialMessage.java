@@ -34,7 +34,7 @@ public record InitialMessage(Form form, long sid, List<PeerAddress> addresses) {
     /** The longest text of addresses, in bytes. */
     public static final int ADDRESSES_LENGTH_MAX = 2048;
 
-    /** A probe names its sender as the host {@code #N}. Release 0.5.0 ignores a probe's address. */
+    /** A probe names its sender as the host {@code #N}. */
     private static final String SENDER_MARK = "#";
 
     private static final long ONE_ADDRESS = -65_536;
@@ -72,7 +72,7 @@ public record InitialMessage(Form form, long sid, List<PeerAddress> addresses) {
                 Form.V1, PROBE, List.of(new PeerAddress(SENDER_MARK + sender, 1)));
     }
 
-    /** The server that has sent this probe; empty if the probe names none, as in release 0.5.0. */
+    /** The server that has sent this probe; empty if the probe names none. */
     public OptionalLong probeSender() {
         String host = addresses.isEmpty() ? "" : addresses.getFirst().host();
         return host.matches(SENDER_MARK + "[0-9]{1,18}")

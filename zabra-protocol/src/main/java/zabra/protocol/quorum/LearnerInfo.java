@@ -1,7 +1,5 @@
 package zabra.protocol.quorum;
 
-import java.util.Optional;
-import java.util.stream.Stream;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
@@ -15,21 +13,18 @@ import zabra.protocol.MarshallingException;
  * @param sid its server number; 0, without meaning, for {@link Form#NOTHING}
  * @param protocolVersion {@link #PROTOCOL_VERSION}; 1 where it is not said
  * @param configVersion of its committed config; 0 where it is not said
- * @param ranges whether it is a Zabra that lets one acknowledgement, and one commit, stand for all
- *     proposals of the epoch up to it; in force once {@link QuorumMessage.LeaderInfo} agrees
- * @param heartbeats whether it also understands {@link QuorumMessage.Heartbeats}
- * @param preference empty for ZooKeeper and older releases
- * @param probes said only with a preference: whether it answers {@link QuorumMessage.Probe}
+ * @param zabra whether the learner is Zabra, which has all of Zabra's additions to the protocol
+ * @param heartbeats whether it offers {@link QuorumMessage.Heartbeats}, for the fast failover
+ * @param preference {@link LeaderPreference#NORMAL} for ZooKeeper
  */
 public record LearnerInfo(
         Form form,
         long sid,
         int protocolVersion,
         long configVersion,
-        boolean ranges,
+        boolean zabra,
         boolean heartbeats,
-        Optional<LeaderPreference> preference,
-        boolean probes) {
+        LeaderPreference preference) {
     /** What both sides speak; an older learner gets the handshake of before ZAB 1.0. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
@@ -46,19 +41,19 @@ public record LearnerInfo(
     private static final int SID_AND_VERSION_LENGTH = 12;
     private static final int FULL_LENGTH = 20;
 
-    /** Behind what ZooKeeper says: {@code ZABRARNG}. */
-    static final long RANGES_MARK = 0x5a41_4252_4152_4e47L;
+    /** The first mark of Zabra: {@code ZABRARNG}. */
+    static final long FIRST_MARK = 0x5a41_4252_4152_4e47L;
 
-    /** Behind the first mark, where older releases ignore it: {@code ZABRAHBT}. */
+    /** Between the first mark and the preference: {@code ZABRAHBT}. */
     private static final long HEARTBEATS_MARK = 0x5a41_4252_4148_4254L;
 
-    /** Behind the preference, where older releases ignore it: {@code ZABRAPRB}. */
-    private static final long PROBES_MARK = 0x5a41_4252_4150_5242L;
+    /** Behind the preference: {@code ZABRAPRB}. */
+    private static final long LAST_MARK = 0x5a41_4252_4150_5242L;
 
     static final int MARK_LENGTH = 8;
 
     public LearnerInfo(Form form, long sid, int protocolVersion, long configVersion) {
-        this(form, sid, protocolVersion, configVersion, false, false, Optional.empty(), false);
+        this(form, sid, protocolVersion, configVersion, false, false, LeaderPreference.NORMAL);
     }
 
     /** What ZooKeeper sends today. */
@@ -66,35 +61,11 @@ public record LearnerInfo(
         return new LearnerInfo(Form.FULL, sid, PROTOCOL_VERSION, configVersion);
     }
 
-    /** What Zabra sends, without the offers of heartbeats and probes. */
-    public static LearnerInfo withRanges(long sid, long configVersion) {
+    /** What Zabra sends. */
+    public static LearnerInfo ofZabra(
+            long sid, long configVersion, boolean heartbeats, LeaderPreference preference) {
         return new LearnerInfo(
-                Form.FULL,
-                sid,
-                PROTOCOL_VERSION,
-                configVersion,
-                true,
-                false,
-                Optional.of(LeaderPreference.NORMAL),
-                false);
-    }
-
-    /** The same, with or without the offer of heartbeats. */
-    public LearnerInfo withHeartbeats(boolean offered) {
-        return new LearnerInfo(
-                form, sid, protocolVersion, configVersion, ranges, offered, preference, probes);
-    }
-
-    /** The same with another preference. */
-    public LearnerInfo withPreference(Optional<LeaderPreference> other) {
-        return new LearnerInfo(
-                form, sid, protocolVersion, configVersion, ranges, heartbeats, other, probes);
-    }
-
-    /** The same with the offer of probes. */
-    public LearnerInfo withProbes() {
-        return new LearnerInfo(
-                form, sid, protocolVersion, configVersion, ranges, heartbeats, preference, true);
+                Form.FULL, sid, PROTOCOL_VERSION, configVersion, true, heartbeats, preference);
     }
 
     /** Whether it has a sid at all. */
@@ -110,24 +81,17 @@ public record LearnerInfo(
             case SID_AND_VERSION ->
                     out.writeInt(SID_AND_VERSION_LENGTH).writeLong(sid).writeInt(protocolVersion);
             case FULL -> {
-                out.writeInt(
-                                FULL_LENGTH
-                                        + (ranges ? MARK_LENGTH : 0)
-                                        + (heartbeats ? MARK_LENGTH : 0)
-                                        + (preference.isPresent() ? MARK_LENGTH : 0)
-                                        + (probes ? MARK_LENGTH : 0))
+                int marks = zabra ? (heartbeats ? 4 : 3) : 0;
+                out.writeInt(FULL_LENGTH + marks * MARK_LENGTH)
                         .writeLong(sid)
                         .writeInt(protocolVersion)
                         .writeLong(configVersion);
-                if (ranges) {
-                    out.writeLong(RANGES_MARK);
-                }
-                if (heartbeats) {
-                    out.writeLong(HEARTBEATS_MARK);
-                }
-                preference.ifPresent(own -> out.writeLong(own.mark()));
-                if (probes) {
-                    out.writeLong(PROBES_MARK);
+                if (zabra) {
+                    out.writeLong(FIRST_MARK);
+                    if (heartbeats) {
+                        out.writeLong(HEARTBEATS_MARK);
+                    }
+                    out.writeLong(preference.mark()).writeLong(LAST_MARK);
                 }
             }
         }
@@ -151,24 +115,22 @@ public record LearnerInfo(
             return new LearnerInfo(Form.SID_AND_VERSION, sid, protocolVersion, 0);
         }
         long configVersion = data.readLong();
-        boolean ranges = hasMark(data, RANGES_MARK);
-        long mark = ranges ? nextMark(data) : 0;
-        boolean heartbeats = mark == HEARTBEATS_MARK;
-        long last = heartbeats ? nextMark(data) : mark;
-        Optional<LeaderPreference> preference =
-                Stream.of(LeaderPreference.values())
-                        .filter(each -> each.mark() == last)
-                        .findFirst();
-        boolean probes = preference.isPresent() && hasMark(data, PROBES_MARK);
-        return new LearnerInfo(
-                Form.FULL,
-                sid,
-                protocolVersion,
-                configVersion,
-                ranges,
-                heartbeats,
-                preference,
-                probes);
+        long second = hasMark(data, FIRST_MARK) ? nextMark(data) : 0;
+        boolean heartbeats = second == HEARTBEATS_MARK;
+        long mark = heartbeats ? nextMark(data) : second;
+        for (LeaderPreference preference : LeaderPreference.values()) {
+            if (preference.mark() == mark && hasMark(data, LAST_MARK)) {
+                return new LearnerInfo(
+                        Form.FULL,
+                        sid,
+                        protocolVersion,
+                        configVersion,
+                        true,
+                        heartbeats,
+                        preference);
+            }
+        }
+        return new LearnerInfo(Form.FULL, sid, protocolVersion, configVersion);
     }
 
     /** 0 at the end of the data. */

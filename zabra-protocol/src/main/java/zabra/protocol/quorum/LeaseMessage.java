@@ -18,8 +18,8 @@ import zabra.protocol.MarshallingException;
  * 24 n    sessions only in a reply: long id, int timeout
  * </pre>
  *
- * A notification has the sender's state in place of the kind. ZooKeeper and earlier releases of
- * Zabra drop a frame with an unknown state, and keep the connection.
+ * A notification has the sender's state in place of the kind. ZooKeeper drops a frame with an
+ * unknown state, and keeps the connection.
  */
 public sealed interface LeaseMessage extends ElectionMessage {
     int PING = 0x5a4c_5301;

@@ -79,7 +79,7 @@ public record Notification(
         QUERY(0x5a41_4252_4151_5259L),
         /** The sender accepts ClickHouse Keeper's requests. */
         KEEPER(0x5a41_4252_414b_5052L),
-        /** The sender has the fast failover. Releases before 0.7.0 never say so. */
+        /** The sender has the fast failover. */
         FAST_FAILOVER(0x5a41_4252_4146_5354L),
         /** The sender has no data that could count, although its vote has an epoch. */
         EMPTY(0x5a41_4252_4145_4d50L);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -63,13 +64,11 @@ public final class QuorumCodec {
     private static final int REVALIDATE_LENGTH = 12;
     private static final int REVALIDATED_LENGTH = 9;
 
-    /** Behind the first mark of LEADERINFO, where older releases ignore it: {@code ZABRAMOV}. */
-    private static final long MOVES_MARK = 0x5a41_4252_414d_4f56L;
+    /** Zabra ends LEADERINFO with {@code ZABRARNG}, {@code ZABRAMOV} and {@code ZABRALDR}. */
+    private static final List<Long> LEADER_MARKS =
+            List.of(LearnerInfo.FIRST_MARK, 0x5a41_4252_414d_4f56L, 0x5a41_4252_414c_4452L);
 
-    /** Behind the second mark of LEADERINFO: {@code ZABRALDR}. */
-    private static final long MOVABLE_MARK = 0x5a41_4252_414c_4452L;
-
-    /** Instead of 1 in the answer to REVALIDATE. Older releases read it as true. */
+    /** Instead of 1 in the answer to REVALIDATE. ZooKeeper reads it as true. */
     private static final byte VALID_AFTER_COMMIT = 2;
 
     private QuorumCodec() {}
@@ -135,7 +134,7 @@ public final class QuorumCodec {
                     writeMove(out, PacketType.MOVE_LEADER, m.successor(), m.dryRun() ? 1 : 0, "");
             case MoveAnswer m ->
                     writeMove(
-                            out, PacketType.MOVE_ANSWER, m.server(), code(m.verdict()), m.detail());
+                            out, PacketType.MOVE_ANSWER, m.server(), m.verdict().code, m.detail());
             case Probe m -> writeProbe(out, PacketType.PROBE, m.round(), m.target(), "");
             case Probed m -> writeProbe(out, PacketType.PROBED, m.round(), m.target(), m.problem());
             case Leaving _ -> writeEmpty(out, PacketType.LEAVING, -1);
@@ -193,22 +192,11 @@ public final class QuorumCodec {
     }
 
     private static void writeLeaderInfo(JuteWriter out, LeaderInfo message) {
-        int marks =
-                (message.ranges() ? 1 : 0)
-                        + (message.recordsMoves() ? 1 : 0)
-                        + (message.movable() ? 1 : 0);
+        List<Long> marks = message.zabra() ? LEADER_MARKS : List.of();
         head(out, PacketType.LEADER_INFO, Zxid.of(message.epoch(), 0))
-                .writeInt(4 + marks * LearnerInfo.MARK_LENGTH)
+                .writeInt(4 + marks.size() * LearnerInfo.MARK_LENGTH)
                 .writeInt(message.protocolVersion());
-        if (message.ranges()) {
-            out.writeLong(LearnerInfo.RANGES_MARK);
-        }
-        if (message.recordsMoves()) {
-            out.writeLong(MOVES_MARK);
-        }
-        if (message.movable()) {
-            out.writeLong(MOVABLE_MARK);
-        }
+        marks.forEach(out::writeLong);
         end(out);
     }
 
@@ -335,10 +323,9 @@ public final class QuorumCodec {
             case OBSERVER_INFO -> new ObserverInfo(Zxid.epoch(zxid), LearnerInfo.read(data));
             case LEADER_INFO -> {
                 int protocolVersion = need(data, type).readInt();
-                boolean ranges = LearnerInfo.hasMark(data, LearnerInfo.RANGES_MARK);
-                boolean moves = ranges && LearnerInfo.hasMark(data, MOVES_MARK);
-                boolean movable = moves && LearnerInfo.hasMark(data, MOVABLE_MARK);
-                yield new LeaderInfo(Zxid.epoch(zxid), protocolVersion, ranges, moves, movable);
+                boolean zabra =
+                        LEADER_MARKS.stream().allMatch(mark -> LearnerInfo.hasMark(data, mark));
+                yield new LeaderInfo(Zxid.epoch(zxid), protocolVersion, zabra);
             }
             case ACK_EPOCH -> new AckEpoch(zxid, need(data, type).readInt());
             case INFORM_AND_ACTIVATE -> {
@@ -354,7 +341,7 @@ public final class QuorumCodec {
             }
             case MOVE_ANSWER ->
                     new MoveAnswer(
-                            constant(MoveVerdict.values(), need(data, type)),
+                            constant(MoveVerdict.values(), each -> each.code, need(data, type)),
                             data.readLong(),
                             text(data));
             case PROBE -> new Probe(zxid, need(data, type).readLong());
@@ -372,7 +359,7 @@ public final class QuorumCodec {
         HandOver.Cause cause =
                 data.remaining() < Integer.BYTES
                         ? HandOver.Cause.NEED
-                        : constant(HandOver.Cause.values(), data);
+                        : constant(HandOver.Cause.values(), QuorumCodec::code, data);
         return new HandOver(successor, zxid, round, cause);
     }
 
@@ -382,12 +369,14 @@ public final class QuorumCodec {
         return constant.ordinal();
     }
 
-    private static <T> T constant(T[] constants, JuteReader data) {
+    private static <T> T constant(T[] constants, ToIntFunction<T> codes, JuteReader data) {
         int code = data.readInt();
-        if (code < 0 || code >= constants.length) {
-            throw new MarshallingException("quorum packet with the unknown code " + code);
+        for (T constant : constants) {
+            if (codes.applyAsInt(constant) == code) {
+                return constant;
+            }
         }
-        return constants[code];
+        throw new MarshallingException("quorum packet with the unknown code " + code);
     }
 
     private static RequestRecord record(JuteReader in, boolean keep) {

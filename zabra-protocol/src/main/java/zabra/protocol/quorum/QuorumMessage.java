@@ -77,23 +77,14 @@ public sealed interface QuorumMessage {
      *
      * @param epoch a signed 32-bit number
      * @param protocolVersion {@link LearnerInfo#PROTOCOL_VERSION}
-     * @param ranges said to a learner that offered it: from now on one {@link Ack}, and one {@link
-     *     Commit}, stands for all proposals of the epoch up to it
-     * @param recordsMoves said only with ranges: the leader makes a transaction of each move of a
-     *     session, and names it in {@link Revalidated}
-     * @param movable said only with {@code recordsMoves}: the leader understands {@link MoveLeader}
+     * @param zabra whether both servers are Zabra. Then one {@link Ack}, and one {@link Commit},
+     *     stands for all proposals of the epoch up to it. The leader makes a transaction of each
+     *     move of a session, and both servers understand Zabra's own messages
      */
-    record LeaderInfo(
-            long epoch, int protocolVersion, boolean ranges, boolean recordsMoves, boolean movable)
-            implements QuorumMessage {
+    record LeaderInfo(long epoch, int protocolVersion, boolean zabra) implements QuorumMessage {
         /** As ZooKeeper sends it. */
         public LeaderInfo(long epoch, int protocolVersion) {
             this(epoch, protocolVersion, false);
-        }
-
-        /** As Zabra sends it. */
-        public LeaderInfo(long epoch, int protocolVersion, boolean ranges) {
-            this(epoch, protocolVersion, ranges, ranges, ranges);
         }
     }
 
@@ -235,7 +226,7 @@ public sealed interface QuorumMessage {
     /** All that was committed before the learner's oldest unanswered sync request was sent. */
     record Sync() implements QuorumMessage {}
 
-    // Only between servers of Zabra, where LeaderInfo has agreed on ranges.
+    // Only between servers of Zabra.
 
     /**
      * From a leader that is about to hand over, and still leads: that server will be its successor.
@@ -258,7 +249,7 @@ public sealed interface QuorumMessage {
      * @param round of election in which the successor counts as elected
      */
     record HandOver(long successor, long zxid, long round, Cause cause) implements QuorumMessage {
-        /** Why the successor leads. Older releases ignore it. The position is the code. */
+        /** Why the successor leads. The position is the code. */
         public enum Cause {
             /** The leader cannot go on: it stops, has no vote or no zxids, or a slow disk. */
             NEED,
@@ -293,8 +284,8 @@ public sealed interface QuorumMessage {
     }
 
     /**
-     * From a leader, to a learner that has offered probes: open a new connection to the quorum port
-     * of that server, and answer with {@link Probed}. A probe changes nothing.
+     * From a leader: open a new connection to the quorum port of that server, and answer with
+     * {@link Probed}. A probe changes nothing.
      *
      * @param round tells the answers to different probes apart
      * @param target a server, {@link #DISK}, or a result of {@link #electionPort}

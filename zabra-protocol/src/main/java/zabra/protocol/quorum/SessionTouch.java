@@ -20,7 +20,7 @@ public record SessionTouch(long sessionId, int timeoutMillis, boolean isUnanswer
 
     /**
      * A session whose client got no answer. The wire has the timeout -1 for it. Never send it to
-     * ZooKeeper, which would use that timeout. Releases before 0.8.0 see an ordinary touch.
+     * ZooKeeper, which would use that timeout.
      */
     public static SessionTouch unanswered(long sessionId) {
         return new SessionTouch(sessionId, 0, true);

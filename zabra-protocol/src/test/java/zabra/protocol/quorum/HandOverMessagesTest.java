@@ -27,7 +27,8 @@ final class HandOverMessagesTest {
                 new QuorumMessage.Probe(7, QuorumMessage.Probe.DISK),
                 new QuorumMessage.Probed(7, 2, ""),
                 new QuorumMessage.Probed(7, 2, "connection refused"),
-                new QuorumMessage.FollowerInfo(7, LearnerInfo.withRanges(1, 9).withProbes()),
+                new QuorumMessage.FollowerInfo(
+                        7, LearnerInfo.ofZabra(1, 9, false, LeaderPreference.NORMAL)),
                 new QuorumMessage.Leaving(),
                 new QuorumMessage.Heartbeats(100),
                 new QuorumMessage.Lease(7),
@@ -69,11 +70,15 @@ final class HandOverMessagesTest {
 
     @Test
     void keepTheirCodes() {
-        assertThat(Arrays.toString(MoveVerdict.values()))
+        assertThat(
+                        Arrays.stream(MoveVerdict.values())
+                                .map(each -> each + "=" + each.code)
+                                .toList()
+                                .toString())
                 .startsWith(
-                        "[LEADS, POSSIBLE, FAILED, NO_LEADER, OLD_LEADER, BUSY, SLOW_DISK,"
-                                + " NO_VOTER, ABSENT, JOINING, ZOOKEEPER, OLD_MEMBER, BEHIND,"
-                                + " CANNOT_CONNECT, CANNOT_WRITE");
+                        "[LEADS=0, POSSIBLE=1, FAILED=2, NO_LEADER=3, ZOOKEEPER_LEADS=4, BUSY=5,"
+                                + " SLOW_DISK=6, NO_VOTER=7, ABSENT=8, JOINING=9, ZOOKEEPER=10,"
+                                + " BEHIND=12, CANNOT_CONNECT=13, CANNOT_WRITE=14");
         assertThat(Arrays.toString(QuorumMessage.HandOver.Cause.values()))
                 .startsWith("[NEED, PREFERENCE, CHOICE");
     }

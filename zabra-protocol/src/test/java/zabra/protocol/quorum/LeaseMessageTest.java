@@ -82,7 +82,7 @@ final class LeaseMessageTest {
         }
     }
 
-    /** Earlier releases read each frame as a notification, and drop it if that fails. */
+    /** ZooKeeper reads each frame as a notification, and drops it if that fails. */
     @Test
     void noMessageLooksLikeAVote() {
         for (int i = 0; i < 100; i++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 
-/** A probe names its sender in fields that release 0.5.0 ignores. */
+/** A probe names its sender in the place of an address. */
 final class ProbeSenderTest {
     private static CallPacket decode(JuteWriter out) {
         CallPacketDecoder decoder = new CallPacketDecoder(0);
@@ -32,11 +32,11 @@ final class ProbeSenderTest {
     }
 
     @Test
-    void aCallOfTheLastReleaseNamesNoSender() {
-        JuteWriter released = new JuteWriter();
-        released.writeInt(0x5a80).writeLong(0).writeBuffer(new byte[0]).writeInt(-1);
+    void aCallMayNameNoSender() {
+        JuteWriter call = new JuteWriter();
+        call.writeInt(0x5a80).writeLong(0).writeBuffer(new byte[0]).writeInt(-1);
 
-        assertThat(decode(released).sender()).isEmpty();
+        assertThat(decode(call).sender()).isEmpty();
     }
 
     @ParameterizedTest

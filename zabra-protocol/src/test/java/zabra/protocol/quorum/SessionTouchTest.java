@@ -7,7 +7,7 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 
 final class SessionTouchTest {
-    /** Release 0.8.0 reads and writes these bytes. */
+    /** Release 0.9.0 reads and writes these bytes. */
     @Test
     void anUnansweredSessionHasTheTimeoutMinusOneOnTheWire() {
         byte[] released = new JuteWriter().writeLong(7).writeInt(-1).toByteArray();

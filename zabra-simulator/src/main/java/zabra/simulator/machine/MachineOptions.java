@@ -167,7 +167,7 @@ public record MachineOptions(
         return with(MemberOptions.DEFAULT, failoverMillis > 0 ? failoverMillis : 500, tuning);
     }
 
-    /** For a server that offers no heartbeats, like an older release. */
+    /** For a server that offers no heartbeats, like ZooKeeper. */
     public MachineOptions withoutFailover() {
         return with(clients, 0, tuning);
     }

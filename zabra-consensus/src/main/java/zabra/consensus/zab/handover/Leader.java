@@ -1,7 +1,6 @@
 package zabra.consensus.zab.handover;
 
 import java.util.Collection;
-import java.util.Optional;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
@@ -19,11 +18,8 @@ public interface Leader {
         /** Whether it was sent UPTODATE. */
         boolean isServing();
 
-        /** Whether it serves, and is a Zabra server. ZooKeeper knows no handover. */
+        /** Whether it serves, and is a Zabra server. ZooKeeper knows no handover or probe. */
         boolean supportsHandover();
-
-        /** Whether it serves, and answers probes. ZooKeeper and older releases answer none. */
-        boolean supportsProbes();
 
         long sid();
 
@@ -33,8 +29,7 @@ public interface Leader {
         /** Everything up to here is on its disk. */
         long acked();
 
-        /** Empty for ZooKeeper and older releases. */
-        Optional<LeaderPreference> preference();
+        LeaderPreference preference();
 
         /** When the leader sent UPTODATE to this learner. */
         long servingSince();

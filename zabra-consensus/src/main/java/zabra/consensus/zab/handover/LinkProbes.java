@@ -16,7 +16,7 @@ import zabra.protocol.quorum.QuorumMessage.Probed;
 /**
  * The leader's evidence for operators that the members could hold the next election. Each member
  * opens a new connection to both ports of each voter, as with the {@link Probes} of a move. No
- * decision depends on the results, and ZooKeeper and older releases take no part.
+ * decision depends on the results, and ZooKeeper takes no part.
  */
 public final class LinkProbes {
 
@@ -111,7 +111,7 @@ public final class LinkProbes {
     private List<Key> keys() {
         Map<Long, End> ends = new TreeMap<>();
         for (Learner learner : leader.learners()) {
-            if (learner.supportsProbes()
+            if (learner.supportsHandover()
                     && server.roster().current().members().containsKey(learner.sid())) {
                 ends.put(learner.sid(), new End(learner.sid(), Optional.of(learner)));
             }

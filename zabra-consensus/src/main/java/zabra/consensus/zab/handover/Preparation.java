@@ -66,7 +66,7 @@ final class Preparation {
         List<Learner> candidates = successors.whenNeeded();
         if (!isPossible()) {
             stage = Stage.FAILED;
-        } else if (candidates.size() > 1 && candidates.stream().allMatch(Learner::supportsProbes)) {
+        } else if (candidates.size() > 1) {
             stage = Stage.PROBING;
             probes.begin(candidates, false, server.ticks(1) / 4);
         } else {

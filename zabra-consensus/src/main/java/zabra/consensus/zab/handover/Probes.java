@@ -58,7 +58,7 @@ final class Probes {
         }
         results.clear();
         for (Learner learner : leader.learners()) {
-            if (learner.supportsProbes()) {
+            if (learner.supportsHandover()) {
                 results.put(learner.sid(), new TreeMap<>());
                 targets.stream()
                         .filter(target -> isNeeded(learner.sid(), target))
@@ -114,7 +114,7 @@ final class Probes {
     private List<Long> members() {
         List<Long> members = new ArrayList<>();
         for (Learner learner : leader.learners()) {
-            if (learner.supportsProbes()) {
+            if (learner.supportsHandover()) {
                 members.add(learner.sid());
             }
         }

@@ -23,15 +23,15 @@ record Successors(Server server, Leader leader, Voters voters) {
 
     private Learner bestWhenNeeded(Predicate<Learner> counts) {
         Learner best = voters.best(counts.and(Learner::supportsHandover));
-        if (best == null || preference(best) == PREFERRED) {
+        if (best == null || best.preference() == PREFERRED) {
             return best;
         }
         Learner better = steady(counts, PREFERRED);
-        if (better == null && preference(best) == LAST_RESORT) {
+        if (better == null && best.preference() == LAST_RESORT) {
             better =
                     voters.best(
                             counts.and(
-                                    other -> keepsUp(other) && preference(other) != LAST_RESORT));
+                                    other -> keepsUp(other) && other.preference() != LAST_RESORT));
         }
         return better == null ? best : better;
     }
@@ -59,13 +59,9 @@ record Successors(Server server, Leader leader, Voters voters) {
         return voters.best(
                 counts.and(learner ->
                         keepsUp(learner)
-                                && learner.preference().orElse(null) == wanted
+                                && learner.preference() == wanted
                                 && server.now() - learner.servingSince()
                                         >= server.preferences().waitMillis(learner.sid(), wanted)));
-    }
-
-    private static LeaderPreference preference(Learner learner) {
-        return learner.preference().orElse(NORMAL);
     }
 
     private boolean keepsUp(Learner learner) {
@@ -97,20 +93,14 @@ record Successors(Server server, Leader leader, Voters voters) {
             return new MoveAnswer(MoveVerdict.ABSENT, sid);
         }
         for (Learner learner : leader.learners()) {
-            if (learner.isIntroduced() && !learner.supportsProbes()) {
-                return new MoveAnswer(whyNoProbes(learner), learner.sid());
+            if (learner.isIntroduced() && !learner.supportsHandover()) {
+                MoveVerdict why = learner.isServing() ? MoveVerdict.ZOOKEEPER : MoveVerdict.JOINING;
+                return new MoveAnswer(why, learner.sid());
             }
         }
         if (!wanted.isVoter()) {
             return new MoveAnswer(MoveVerdict.JOINING, sid);
         }
         return new MoveAnswer(keepsUp(wanted) ? MoveVerdict.POSSIBLE : MoveVerdict.BEHIND, sid);
-    }
-
-    private static MoveVerdict whyNoProbes(Learner learner) {
-        if (!learner.isServing()) {
-            return MoveVerdict.JOINING;
-        }
-        return learner.supportsHandover() ? MoveVerdict.OLD_MEMBER : MoveVerdict.ZOOKEEPER;
     }
 }

@@ -3,7 +3,6 @@ package zabra.consensus.zab.handover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Membership;
@@ -21,18 +20,17 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     static final long TICK = 2_000;
     static final long SYNC_MILLIS = 10_000;
 
-    /** A follower. It serves, and answers no probes, unless a test changes that. */
+    /** A follower. It is Zabra and serves, unless a test changes that. */
     final class Follower implements Learner {
         private final long sid;
         boolean zabra = true;
         boolean serving = true;
         boolean receives;
-        boolean probes;
         boolean connected = true;
         final List<Probe> unanswered = new ArrayList<>();
         long acked = LAST;
         long owesSince = Long.MAX_VALUE;
-        Optional<LeaderPreference> preference = Optional.of(LeaderPreference.NORMAL);
+        LeaderPreference preference = LeaderPreference.NORMAL;
 
         private Follower(long sid) {
             this.sid = sid;
@@ -59,11 +57,6 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
         }
 
         @Override
-        public boolean supportsProbes() {
-            return probes && supportsHandover();
-        }
-
-        @Override
         public long sid() {
             return sid;
         }
@@ -79,7 +72,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
         }
 
         @Override
-        public Optional<LeaderPreference> preference() {
+        public LeaderPreference preference() {
             return preference;
         }
 

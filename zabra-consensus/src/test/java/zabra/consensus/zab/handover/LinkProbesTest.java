@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import zabra.protocol.quorum.QuorumMessage.Probe;
 import zabra.protocol.quorum.QuorumMessage.Probed;
 
-/** Only the leader and server 2 answer probes. */
+/** Only the leader and server 2 are Zabra. */
 final class LinkProbesTest {
 
     private final FakeServer server = new FakeServer();
@@ -15,7 +15,7 @@ final class LinkProbesTest {
     private final List<Probe> sent = server.follower(2).unanswered;
 
     LinkProbesTest() {
-        server.follower(2).probes = true;
+        server.learners().forEach(follower -> follower.zabra = follower.sid() == 2);
     }
 
     private List<String> results() {
@@ -30,7 +30,7 @@ final class LinkProbesTest {
     }
 
     @Test
-    void olderMembersAreNeitherAskedNorProbed() {
+    void zooKeeperMembersAreNeitherAskedNorProbed() {
         assertThat(results()).isEmpty();
         server.now = 1_000;
         assertThat(results()).isEmpty();

@@ -40,6 +40,17 @@ final class StepDownTest {
         stepDown.resign();
     }
 
+    private void resignWithProof() {
+        resign();
+        passProbes();
+    }
+
+    /** All members reach all candidates, so the leader asks the best one. */
+    private void passProbes() {
+        answerProbes((_, _) -> "");
+        waitUntilDue();
+    }
+
     private void prepared(int... sids) {
         for (int sid : sids) {
             stepDown.prepared(server.follower(sid), NEXT);
@@ -64,7 +75,7 @@ final class StepDownTest {
     void asksTheFollowerWithTheLongestHistoryBeforeTheOthers() {
         server.follower(5).acked = LAST - 1;
         server.follower(2).zabra = false;
-        resign();
+        resignWithProof();
         assertThat(server.asked()).containsExactly(prepare(4, 4), "store 5");
         prepared(4);
         assertThat(server.asked()).containsExactly(prepare(4, 3), prepare(4, 5), "expect 4 in 5");
@@ -72,7 +83,7 @@ final class StepDownTest {
 
     @Test
     void proposesUntilAllVotersAndItsOwnDiskArePrepared() {
-        resign();
+        resignWithProof();
         prepared(5, 4, 3, 2);
         assertThat(stepDown.hasStoppedProposing()).isFalse();
         storeEpoch();
@@ -81,7 +92,7 @@ final class StepDownTest {
 
     @Test
     void namesTheSuccessorOnlyWhenAllIsCommittedAndItHasAll() {
-        resign();
+        resignWithProof();
         storeEpoch();
         server.delivered = LAST - 1;
         prepared(5, 4, 3, 2);
@@ -99,7 +110,7 @@ final class StepDownTest {
 
     @Test
     void aQuorumIsEnoughAfterHalfATick() {
-        resign();
+        resignWithProof();
         storeEpoch();
         prepared(5, 4, 3);
         assertThat(stepDown.hasStoppedProposing()).isFalse();
@@ -110,7 +121,7 @@ final class StepDownTest {
 
     @Test
     void aLostFollowerDoesNotCountAsPrepared() {
-        resign();
+        resignWithProof();
         storeEpoch();
         prepared(5, 4, 3);
         stepDown.lost(server.follower(3));
@@ -137,10 +148,6 @@ final class StepDownTest {
         waitUntilDue();
         assertThat(server.now).isEqualTo(TICK);
         assertThat(server.asked()).containsExactly("look: the counter of epoch 4 is used up");
-    }
-
-    private void allAnswerProbes() {
-        server.learners().forEach(follower -> follower.probes = true);
     }
 
     /**
@@ -183,15 +190,12 @@ final class StepDownTest {
 
     @Test
     void refusesAMoveThatWouldHarmAndNamesTheServer() {
-        allAnswerProbes();
         assertThat(move(2, true)).isEqualTo(new MoveAnswer(MoveVerdict.POSSIBLE, 2));
         assertThat(move(9, false)).isEqualTo(new MoveAnswer(MoveVerdict.NO_VOTER, 9));
 
         server.now = TICK;
         server.follower(2).owesSince = 0;
         assertThat(move(2, false)).isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, 2));
-        server.follower(5).probes = false;
-        assertThat(move(2, false)).isEqualTo(new MoveAnswer(MoveVerdict.OLD_MEMBER, 5));
         server.follower(4).zabra = false;
         assertThat(move(3, false)).isEqualTo(new MoveAnswer(MoveVerdict.ZOOKEEPER, 4));
         server.follower(4).serving = false;
@@ -203,7 +207,6 @@ final class StepDownTest {
 
     @Test
     void refusesAMoveWithoutProofAndChangesNothing() {
-        allAnswerProbes();
         String port = "the quorum port of server 2 (b:1): ";
         assertThat(move(2, false, only(4, 2, "refused")))
                 .isEqualTo(new MoveAnswer(MoveVerdict.CANNOT_CONNECT, 4, port + "refused"));
@@ -224,7 +227,6 @@ final class StepDownTest {
 
     @Test
     void onlyAMemberThatTheSuccessorRefusesStopsAMove() {
-        allAnswerProbes();
         assertThat(move(2, true, only(5, 2, Probed.NOT_ADMITTED)).verdict())
                 .isEqualTo(MoveVerdict.CANNOT_CONNECT);
 
@@ -237,7 +239,6 @@ final class StepDownTest {
 
     @Test
     void aLateDiskIsNoProof() {
-        allAnswerProbes();
         stepDown.move(new MoveLeader(2, false), answers::add);
         server.now += TICK / 2 + 1;
         answerProbes((_, _) -> "");
@@ -247,7 +248,6 @@ final class StepDownTest {
 
     @Test
     void theAnswerToAnEarlierProbeIsNoProof() {
-        allAnswerProbes();
         stepDown.move(new MoveLeader(2, false), answers::add);
         List<Probe> earlier = List.copyOf(server.follower(3).unanswered);
         stepDown.move(new MoveLeader(2, false), answers::add);
@@ -261,7 +261,6 @@ final class StepDownTest {
 
     @Test
     void aMemberThatJoinsDuringTheProbesHasProvedNothing() {
-        allAnswerProbes();
         server.follower(4).connected = false;
         stepDown.move(new MoveLeader(2, false), answers::add);
         server.follower(4).connected = true;
@@ -272,7 +271,6 @@ final class StepDownTest {
 
     @Test
     void aLeaderThatEndsAnswersTheMoveThatWaits() {
-        allAnswerProbes();
         stepDown.move(new MoveLeader(2, false), answers::add);
         stepDown.close();
         assertThat(answers).containsExactly(new MoveAnswer(MoveVerdict.NO_LEADER, 1));
@@ -280,8 +278,7 @@ final class StepDownTest {
 
     @Test
     void triesAPreferenceOnceAMinuteAndReportsItsObstacleOnce() {
-        allAnswerProbes();
-        server.follower(2).preference = Optional.of(LeaderPreference.PREFERRED);
+        server.follower(2).preference = LeaderPreference.PREFERRED;
         for (int i = 0; i < 3; i++) {
             server.now += Preferences.STEADY_MILLIS;
             stepDown.checkPreference();
@@ -295,7 +292,6 @@ final class StepDownTest {
 
     @Test
     void aLastResortHandsOverToAServerWithProof() {
-        allAnswerProbes();
         server.preference = LeaderPreference.LAST_RESORT;
         server.now = TICK;
         stepDown.checkPreference();
@@ -306,7 +302,6 @@ final class StepDownTest {
 
     @Test
     void aLeaderThatStopsPrefersASuccessorWithProof() {
-        allAnswerProbes();
         resign();
         answerProbes(only(3, 5, null));
         waitUntilDue();
@@ -315,7 +310,6 @@ final class StepDownTest {
 
     @Test
     void aLeaderThatStopsPrefersNoSuccessorThatLags() {
-        allAnswerProbes();
         server.follower(4).owesSince = server.now - TICK;
         resign();
         answerProbes(only(3, 5, null));
@@ -325,7 +319,6 @@ final class StepDownTest {
 
     @Test
     void aLeaderThatStopsHandsOverWithoutAnyProof() {
-        allAnswerProbes();
         resign();
         waitUntilDue();
         assertThat(server.asked()).startsWith(prepare(5, 5));
@@ -333,7 +326,6 @@ final class StepDownTest {
 
     @Test
     void aStopShortensTheWaitForTheSuccessorOfAMove() {
-        allAnswerProbes();
         move(2, false);
         resign();
         assertThat(stepDown.nextMillis()).isEqualTo(server.now + TICK / 2);
@@ -341,7 +333,6 @@ final class StepDownTest {
 
     @Test
     void leadsAgainIfTheWantedServerLacksTheLastTransactions() {
-        allAnswerProbes();
         move(2, false);
         storeEpoch();
         server.follower(2).acked = LAST - 1;
@@ -352,7 +343,6 @@ final class StepDownTest {
 
     @Test
     void proposesAfterAFailedMoveUntilItsOwnDiskIsDone() {
-        allAnswerProbes();
         move(2, false);
         server.storing = true;
         waitUntilDue();
@@ -386,7 +376,7 @@ final class StepDownTest {
     void aHangingDiskStartsNoHandoverWhileTheQueueHasRoom() {
         server.logQueueFull = false;
         stepDown.checkDisk(diskBehindBy(100 * FakeServer.SYNC_MILLIS));
-        assertThat(server.asked()).isEmpty();
+        assertThat(server.ownProbes).isEmpty();
         assertThat(stepDown.hasStoppedProposing()).isFalse();
     }
 
@@ -395,9 +385,10 @@ final class StepDownTest {
         server.holdsClients = false;
         DiskLag disk = diskBehindBy(FakeServer.SYNC_MILLIS);
         stepDown.checkDisk(disk);
-        assertThat(server.asked()).isEmpty();
+        assertThat(server.ownProbes).isEmpty();
         server.now++;
         stepDown.checkDisk(disk);
+        passProbes();
         assertThat(server.asked()).containsExactly(prepare(5, 5));
     }
 
@@ -405,10 +396,11 @@ final class StepDownTest {
     void aFullQueueStartsAHandoverOnceTheDiskIsLate() {
         DiskLag disk = diskBehindBy(999);
         stepDown.checkDisk(disk);
-        assertThat(server.asked()).isEmpty();
+        assertThat(server.ownProbes).isEmpty();
 
         server.now++;
         stepDown.checkDisk(disk);
+        passProbes();
         assertThat(server.asked()).as("it does not use its disk").containsExactly(prepare(5, 5));
         prepared(5, 4, 3, 2);
         assertThat(server.asked())
@@ -448,6 +440,7 @@ final class StepDownTest {
     @Test
     void clientsDoNotWaitForADiskThatIsGivenUp() {
         stepDown.checkDisk(diskBehindBy(FakeServer.SYNC_MILLIS + 1));
+        passProbes();
         prepared(5, 4, 3, 2);
         assertThat(server.asked()).containsSequence("name 5", "disk too slow");
     }
@@ -455,6 +448,7 @@ final class StepDownTest {
     @Test
     void aLeaderWithASlowDiskStepsDownAlsoIfItsSuccessorIsLost() {
         stepDown.checkDisk(diskBehindBy(FakeServer.SYNC_MILLIS));
+        passProbes();
         stepDown.lost(server.follower(2));
         assertThat(stepDown.hasStoppedProposing()).isFalse();
         stepDown.lost(server.follower(5));
@@ -471,7 +465,7 @@ final class StepDownTest {
 
     @Test
     void aFailedPreparationIsNotTriedAgain() {
-        resign();
+        resignWithProof();
         waitUntilDue();
         assertThat(stepDown.nextMillis()).isEqualTo(Long.MAX_VALUE);
         server.asked();
@@ -503,7 +497,7 @@ final class StepDownTest {
     @Test
     void theLastEpochCanBeHandedOverToButNotFrom() {
         stepDown.established(Server.EPOCH_MAX - 1);
-        resign();
+        resignWithProof();
         assertThat(server.asked()).endsWith("store " + Server.EPOCH_MAX);
         assertThat(
                         new LeaderChange(server, 2, Server.EPOCH_MAX - 1)

@@ -19,11 +19,8 @@ public final class MoveMessages {
             case NO_LEADER ->
                     "The server that was asked has no leader that answers. zabra ensemble shows who"
                             + " leads";
-            case OLD_LEADER ->
-                    stays(
-                            server
-                                    + " is ZooKeeper or an older Zabra, which cannot hand over on"
-                                    + " request. Update it");
+            case ZOOKEEPER_LEADS ->
+                    stays(server + " is ZooKeeper, which cannot hand over on request. Migrate it");
             case BUSY ->
                     stays(server + " starts, stops, hands over or changes the members. Try again");
             case SLOW_DISK ->
@@ -42,11 +39,6 @@ public final class MoveMessages {
                             server
                                     + " is ZooKeeper, which would disconnect its clients. Migrate"
                                     + " it first");
-            case OLD_MEMBER ->
-                    stays(
-                            server
-                                    + " runs an older Zabra, which cannot prove that its clients"
-                                    + " would keep their connections. Update it first");
             case CANNOT_CONNECT ->
                     stays(
                             server
