@@ -72,13 +72,15 @@ public final class JavaCommand {
             Map<String, String> properties,
             String configFile) {
         String home = System.getProperty("interop.zabra", "");
-        if (kind == ServerKind.ZABRA && !home.isEmpty()) {
+        boolean previous = options.version().equals(Releases.PREVIOUS_ZABRA);
+        if (kind == ServerKind.ZABRA && (previous || !home.isEmpty())) {
+            Path jars = previous ? Releases.jars(options.version()) : Path.of(home, "lib");
             return of(
                     kind.mainClass(),
                     properties,
                     options.heapMib(),
                     options.flags(),
-                    Path.of(home, "lib", "*").toString(),
+                    jars.resolve("*").toString(),
                     kind.arguments(configFile));
         }
         boolean old = kind == ServerKind.REFERENCE && !options.version().isEmpty();

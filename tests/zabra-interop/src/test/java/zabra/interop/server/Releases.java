@@ -1,5 +1,6 @@
 package zabra.interop.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -11,9 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The releases of ZooKeeper that may share an ensemble with Zabra, and their jars. Thread-safe. */
+/** The releases that may share an ensemble with this build, and their jars. Thread-safe. */
 public final class Releases {
-    /** All since 3.5.5, the oldest first. Maven cannot resolve 3.8.7: it finds no parent POM. */
+    /** The commit of Zabra's previous release. */
+    public static final String PREVIOUS_ZABRA = "81032c22";
+
+    /**
+     * All of ZooKeeper since 3.5.5, the oldest first. Maven cannot resolve 3.8.7: it finds no
+     * parent POM.
+     */
     public static final List<String> ALL =
             List.of(
                     """
@@ -46,7 +53,9 @@ public final class Releases {
         };
     }
 
-    /** The directory with that release's own jars. Maven fetches them at the first use. */
+    /**
+     * The directory with that release's own jars. Maven fetches or builds them at the first use.
+     */
     static synchronized Path jars(String release) {
         Path jars = DIRECTORY.resolve(release);
         try {
@@ -55,7 +64,8 @@ public final class Releases {
             try (FileChannel channel = FileChannel.open(lock, CREATE, WRITE);
                     FileLock _ = channel.lock()) {
                 if (!Files.isDirectory(jars)) {
-                    Files.move(fetch(release), jars);
+                    Files.move(
+                            release.equals(PREVIOUS_ZABRA) ? build(release) : fetch(release), jars);
                 }
             }
             return jars;
@@ -66,21 +76,40 @@ public final class Releases {
 
     private static Path fetch(String release) throws IOException {
         Path fetched = Files.createTempDirectory(DIRECTORY, "fetching");
-        Path log = DIRECTORY.resolve(release + ".log");
-        ProcessBuilder maven =
-                new ProcessBuilder(
-                                "../../bin/maven",
-                                "--batch-mode",
-                                PLUGIN + ":copy@release",
-                                "-Dfetched.release=" + release,
-                                "-Dfetched.directory=" + fetched)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
-        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        if (maven.start().onExit().join().exitValue() != 0) {
-            throw new IOException(
-                    "Maven cannot fetch ZooKeeper " + release + ":\n" + Files.readString(log));
-        }
+        run(
+                "Maven cannot fetch ZooKeeper " + release,
+                "../../bin/maven",
+                "--batch-mode",
+                PLUGIN + ":copy@release",
+                "-Dfetched.release=" + release,
+                "-Dfetched.directory=" + fetched);
         return fetched;
+    }
+
+    /** The launcher of a checkout builds the jars before it runs a command. */
+    private static Path build(String commit) throws IOException {
+        Path source = Files.createTempDirectory(DIRECTORY, "building");
+        String archive = source.resolve("source.tar").toString();
+        run(
+                "This test needs a clone with the commit " + commit + ". Run git fetch --unshallow",
+                "git",
+                "--git-dir=../../.git",
+                "archive",
+                "--output=" + archive,
+                commit);
+        run("tar cannot unpack " + archive, "tar", "-xf", archive, "-C", source.toString());
+        run("Maven cannot build " + commit, source.resolve("bin/zabra").toString(), "version");
+        return source.resolve("zabra-cli/target/dist/lib");
+    }
+
+    private static void run(String problem, String... command) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().remove("ZABRA_NO_BUILD");
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException(problem + ":\n" + output);
+        }
     }
 }

@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * How a server is configured: keys of its {@code zoo.cfg} over the defaults below, Java system
- * properties, its heap limit in MiB, and flags of its Java machine; of a ZooKeeper also its
- * version, empty for the newest. Immutable.
+ * properties, its heap limit in MiB, and flags of its Java machine, and its release, empty for the
+ * newest. Immutable.
  */
 public record ServerOptions(
         Map<String, String> config,
@@ -71,7 +71,7 @@ public record ServerOptions(
         return new ServerOptions(config, properties, heapMib, List.of(others), version);
     }
 
-    /** Where a ZooKeeper runs, one of this version: see {@link Releases}. */
+    /** With one of the {@link Releases}. Zabra ignores a release of ZooKeeper. */
     public ServerOptions withVersion(String other) {
         return new ServerOptions(config, properties, heapMib, flags, other);
     }
