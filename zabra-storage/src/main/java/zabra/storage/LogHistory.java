@@ -2,13 +2,13 @@ package zabra.storage;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.Optional;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
+import zabra.storage.UnreadLogs.Opened;
+import zabra.storage.UnreadLogs.Rest;
 
 /**
  * The logged transactions after a zxid, in order, from all log files. One thread at a time. The
@@ -25,15 +25,15 @@ import zabra.protocol.Zxid;
  * damaged file does. So the history must also reach the records behind the damage.
  */
 final class LogHistory implements Closeable {
-    private static final int REMAINS_SEARCHED = 2 << 20;
-
-    /**
-     * A file from an offset on.
-     *
-     * @param zxid of the record at that offset
-     * @param recordBefore the zxid of the record before; -1 for none
-     */
-    private record Rest(long zxid, String file, long offset, long recordBefore) {}
+    /** What the caller knows about the zxid after which the history begins. */
+    private enum Base {
+        /** The zxid is in the history. */
+        KNOWN,
+        /** The caller wants to see that the log has the zxid. */
+        TO_SEE,
+        /** The zxid is only an upper bound of the base. */
+        TO_FIND
+    }
 
     /** A file whose records ended in damage. */
     private record Damage(String file, LogTail tail) {
@@ -44,8 +44,7 @@ final class LogHistory implements Closeable {
     }
 
     private final Disk disk;
-    private final OverlappingLogs overlapping;
-    private final List<StorageNames.Named> files;
+    private final UnreadLogs unread;
     private final long after;
     private final SnapshotZxids states;
 
@@ -58,16 +57,7 @@ final class LogHistory implements Closeable {
     /** Damaged files that another file has continued, and that may have later transactions. */
     private final List<Damage> continued = new ArrayList<>();
 
-    private final FirstCopies firstCopies = new FirstCopies(this::open);
-
-    /** What is left to read, the lowest zxid first. */
-    private final PriorityQueue<Rest> unread =
-            new PriorityQueue<>(Comparator.comparingLong(Rest::zxid).thenComparing(Rest::file));
-
-    /** The index of the oldest file that is read. */
-    private int firstFile;
-
-    private boolean searchedSinceSnapshot;
+    private final FirstCopies firstCopies;
 
     /** The zxid of the record before the current one in its file; -1 for none. */
     private long recordBefore;
@@ -77,54 +67,27 @@ final class LogHistory implements Closeable {
     private long lastPassed = -1;
     private long base;
     private boolean started;
-    private String unfinished;
-    private String startFile = "";
-    private long startOffset;
 
-    private LogHistory(
-            Disk disk, long after, SnapshotZxids states, boolean findsBase, boolean seesBase)
-            throws IOException {
+    private LogHistory(Disk disk, long after, SnapshotZxids states, Base kind) throws IOException {
         this.disk = disk;
         this.after = after;
         this.states = states;
-        this.findsBase = findsBase;
-        overlapping = OverlappingLogs.in(disk);
-        files = overlapping.files();
+        findsBase = kind == Base.TO_FIND;
         previous = after;
         base = after;
-        // A file named by the next zxid holds all that follows; else some record of an older one
-        // may.
-        int first = overlapping.byName(findsBase ? after : after + 1);
-        while (seesBase && first > 0 && isWithoutRecords(files.get(first).name())) {
-            // A write that a crash interrupted left it: the last record before is in an older one.
-            first--;
-        }
-        firstFile = files.size();
-        readFrom(first);
-    }
-
-    /** Also reads the files from this index on. */
-    private void readFrom(int first) {
-        while (firstFile > first) {
-            StorageNames.Named file = files.get(--firstFile);
-            unread.add(new Rest(file.zxid(), file.name(), LogFormat.HEADER_LENGTH, -1));
-        }
-    }
-
-    private boolean isWithoutRecords(String name) throws IOException {
-        try (TxnLogReader first = open(name)) {
-            return first.isUsable() && !first.next();
-        }
+        unread = new UnreadLogs(disk, after, states);
+        firstCopies = new FirstCopies(unread::open);
+        unread.beginAt(findsBase ? after : after + 1, kind != Base.KNOWN);
     }
 
     /** Transactions after {@code after}, which is in the history; 0 for the whole history. */
     static LogHistory after(Disk logs, long after, SnapshotZxids states) throws IOException {
-        return new LogHistory(logs, after, states, false, false);
+        return new LogHistory(logs, after, states, Base.KNOWN);
     }
 
-    /** The same for who must be shown, by {@link #lastPassed}, that the log holds {@code after}. */
+    /** The same, and {@link #lastPassed} shows whether the log has {@code after}. */
     static LogHistory behind(Disk logs, long after, SnapshotZxids states) throws IOException {
-        return new LogHistory(logs, after, states, false, true);
+        return new LogHistory(logs, after, states, Base.TO_SEE);
     }
 
     /**
@@ -132,7 +95,7 @@ final class LogHistory implements Closeable {
      * #base}, known from the first {@link #next} on.
      */
     static LogHistory around(Disk logs, long zxid, SnapshotZxids states) throws IOException {
-        return new LogHistory(logs, zxid, states, true, true);
+        return new LogHistory(logs, zxid, states, Base.TO_FIND);
     }
 
     /**
@@ -152,7 +115,8 @@ final class LogHistory implements Closeable {
             } else if (zxid <= previous) {
                 checkRepeat(zxid);
             } else if (mayFindLowerZxid(zxid)) {
-                unread.add(new Rest(zxid, reader.name(), reader.recordPosition(), recordBefore));
+                unread.putBack(
+                        new Rest(zxid, reader.name(), reader.recordPosition(), recordBefore));
                 closeReader();
             } else {
                 if (!started && findsBase) {
@@ -184,36 +148,7 @@ final class LogHistory implements Closeable {
     /** Whether another file may have a transaction that comes before this one. */
     private boolean mayFindLowerZxid(long zxid) throws IOException {
         long known = started || !findsBase ? previous : lastPassed;
-        if (zxid == known + 1) {
-            return false;
-        }
-        searchSinceSnapshot();
-        boolean hasSnapshot = states.between(known, zxid) >= 0;
-        if ((hasSnapshot || !LogFormat.follows(known, zxid)) && !hasUnreadBelow(zxid)) {
-            // A snapshot from a leader explains most gaps, so only the others are worth all files.
-            readFrom(
-                    hasSnapshot
-                            ? overlapping.searchNear(0, firstFile, reached())
-                            : overlapping.searchAll(firstFile, reached()));
-        }
-        return hasUnreadBelow(zxid);
-    }
-
-    private boolean hasUnreadBelow(long zxid) {
-        return !unread.isEmpty() && unread.element().zxid < zxid;
-    }
-
-    /**
-     * Also reads the overlapping files that a reader from the previous snapshot would have read.
-     * Older files may have transactions that ZooKeeper has truncated away in a newer file. The
-     * search reads whole files, so it runs only at a gap, a new epoch or the end of the log.
-     */
-    private void searchSinceSnapshot() throws IOException {
-        if (!searchedSinceSnapshot) {
-            searchedSinceSnapshot = true;
-            int oldest = overlapping.byName(states.floor(after) + 1);
-            readFrom(overlapping.searchNear(oldest, firstFile, reached()));
-        }
+        return unread.mayHaveBetween(known, zxid, reached());
     }
 
     private long reached() {
@@ -238,13 +173,7 @@ final class LogHistory implements Closeable {
 
     /** Skips the records of this file that come before the offset. Call it before {@link #next}. */
     void startAt(String file, long offset) {
-        startFile = file;
-        startOffset = offset;
-        for (int i = 0; i < firstFile; i++) {
-            if (files.get(i).name().equals(file)) {
-                readFrom(i);
-            }
-        }
+        unread.startAt(file, offset);
     }
 
     /**
@@ -268,47 +197,13 @@ final class LogHistory implements Closeable {
     }
 
     private boolean openNext() throws IOException {
-        // A reader with a start position polls for new records, and must stay cheap.
-        if (unread.isEmpty() && startFile.isEmpty()) {
-            searchSinceSnapshot();
+        Optional<Opened> next = unread.openNext(reached());
+        if (next.isPresent()) {
+            reader = next.get().reader();
+            reader.skipTo(next.get().offset());
+            recordBefore = next.get().recordBefore();
         }
-        if (unread.isEmpty()) {
-            return false;
-        }
-        Rest rest = unread.element();
-        String name = rest.file;
-        TxnLogReader opened = open(name);
-        unread.remove();
-        if (opened.isUsable()) {
-            reader = opened;
-            opened.skipTo(Math.max(rest.offset, name.equals(startFile) ? startOffset : 0));
-            recordBefore = rest.recordBefore;
-            return true;
-        }
-        opened.close();
-        if (!name.equals(files.getLast().name())) {
-            throw new StorageException(
-                            disk.describe(name)
-                                    + ": offset 0: the file is empty, but newer log files exist:"
-                                    + " its transactions are lost")
-                    .withAdvice();
-        }
-        unfinished = name;
-        return openNext();
-    }
-
-    private TxnLogReader open(String name) throws IOException {
-        try {
-            return new TxnLogReader(disk, name);
-        } catch (IOException e) {
-            if (disk.exists(name)) {
-                throw e;
-            }
-            throw new StorageException(
-                    StorageException.Kind.MISSING,
-                    disk.describe(name) + ": the file was purged or truncated in the meantime",
-                    e);
-        }
+        return next.isPresent();
     }
 
     private void checkFollows(long zxid) throws IOException {
@@ -439,11 +334,11 @@ final class LogHistory implements Closeable {
             LogTail tail = end.tail();
             refuseDamage(end, tail);
             if (tail.kind() == LogTail.Kind.END_BYTE_MISSING) {
-                writeEndByte(end.name(), tail.end() - 1);
+                LogRepairs.writeEndByte(disk, end.name(), tail.end() - 1);
                 List<TxnLogReader> again = ended.subList(i, ended.size());
                 for (int later = 0; later < again.size(); later++) {
                     TxnLogReader file = again.get(later);
-                    unread.add(new Rest(previous + 1 + later, file.name(), file.end(), -1));
+                    unread.putBack(new Rest(previous + 1 + later, file.name(), file.end(), -1));
                     file.close();
                 }
                 again.clear();
@@ -454,83 +349,9 @@ final class LogHistory implements Closeable {
         return false;
     }
 
-    private void writeEndByte(String name, long position) throws IOException {
-        try (DiskFile file = disk.open(name)) {
-            file.write(position, new byte[] {LogFormat.END_OF_RECORD}, 0, 1);
-            file.sync();
-        }
-    }
-
-    /**
-     * Removes what interrupted writes left, so that no later reader can stumble over it, and makes
-     * the rest durable: a process may have ended between a write and its sync, and what only the
-     * operating system holds is not to be built on.
-     *
-     * @param removed gets a line for each cut, and for a deleted file
-     */
+    /** See {@link LogRepairs#removeRemains}. Call it after {@link #settle}. */
     void removeRemains(Consumer<String> removed) throws IOException {
-        for (TxnLogReader end : ended) {
-            boolean closed = end.size() == end.end() + LogFormat.MARK_LENGTH;
-            LogTail tail = end.tail();
-            boolean torn = tail.kind() == LogTail.Kind.TORN;
-            if (torn || hasBytesAfterMark(end)) {
-                removed.accept(
-                        end.describe()
-                                + ": offset "
-                                + end.end()
-                                + ": "
-                                + (torn
-                                        ? tail.reason()
-                                        : "the beginning of the last batch was not written")
-                                + ". A server cuts the log off here. A crash leaves such an end,"
-                                + " before the write is acknowledged. If there was no crash, check"
-                                + " the disk");
-            }
-            if (torn || (end.isMarked() && !closed)) {
-                cut(disk, end.name(), end.end(), end.isMarked());
-            } else {
-                try (DiskFile file = openToSync(end.name())) {
-                    file.sync();
-                }
-            }
-        }
-        if (unfinished != null) {
-            removed.accept(
-                    disk.describe(unfinished)
-                            + ": offset 0: the file has no header. A server deletes it. A crash"
-                            + " leaves such a file, before its first transaction. If there was no"
-                            + " crash, check the disk");
-            disk.delete(unfinished);
-        }
-        disk.syncDirectory();
-    }
-
-    /** A sync needs no right to write, and ZooKeeper needs none for its old logs. */
-    private DiskFile openToSync(String name) throws IOException {
-        try {
-            return disk.open(name);
-        } catch (AccessDeniedException e) {
-            return disk.openForRead(name);
-        }
-    }
-
-    /** It does not read all the zeros of a preallocated file. */
-    private static boolean hasBytesAfterMark(TxnLogReader end) throws IOException {
-        long from = end.end() + LogFormat.MARK_LENGTH;
-        return LogTail.lastNonZero(end, from, Math.min(end.size(), from + REMAINS_SEARCHED)) > from;
-    }
-
-    /** Makes {@code end} the end of a log file's data, durably. */
-    static void cut(Disk disk, String name, long end, boolean marked) throws IOException {
-        try (DiskFile file = disk.open(name)) {
-            file.truncate(end);
-            file.sync();
-            if (marked) {
-                // Not before the cut is durable: half a mark over half a record looks like damage.
-                TxnLog.closeCleanly(file, end);
-                file.sync();
-            }
-        }
+        LogRepairs.removeRemains(disk, ended, unread.headerless(), removed);
     }
 
     /** The current payload stays in its array for good. */

@@ -78,7 +78,7 @@ public final class LogTruncation {
         snapshots.syncDirectory();
         deleteLogsAfter(zxid, cut);
         if (cut.file != null) {
-            LogHistory.cut(logs, cut.file, cut.end, cut.marked);
+            LogRepairs.cut(logs, cut.file, cut.end, cut.marked);
         }
     }
 

@@ -89,9 +89,10 @@ record PemBlock(String kind, String text) {
         /** Returns whether this line has ended a block. */
         boolean take(String given) {
             String line = skipsMark && given.startsWith(MARK) ? given.substring(3) : given;
-            skipsMark = !kind.isEmpty() && line.equals("-----END " + kind + "-----");
+            boolean endsBlock = !kind.isEmpty() && line.equals("-----END " + kind + "-----");
+            skipsMark = endsBlock;
             Matcher begin = BEGIN.matcher(line);
-            if (skipsMark) {
+            if (endsBlock) {
                 endBlock();
             } else if (begin.matches()) {
                 dropOpenBlock();
@@ -103,7 +104,7 @@ record PemBlock(String kind, String text) {
             } else if (line.replace(MARK, "").stripLeading().startsWith(BEGIN_MARK)) {
                 warn(number, "its BEGIN line is indented, or has other text");
             }
-            return skipsMark;
+            return endsBlock;
         }
 
         private void endBlock() {

@@ -22,7 +22,10 @@ final class JoinBacklog {
     private static final int DOUBLINGS_MAX = 4;
 
     private final LinkOptions options;
-    private final long freeBytes;
+
+    /** A quarter of the queue. */
+    private final long quarterBytes;
+
     private boolean upToDate;
     private volatile long slowMillis;
     private volatile boolean joining;
@@ -31,7 +34,7 @@ final class JoinBacklog {
 
     JoinBacklog(LinkOptions options) {
         this.options = options;
-        freeBytes = options.syncQueuedBytesMax() / 4;
+        quarterBytes = options.syncQueuedBytesMax() / 4;
     }
 
     /**
@@ -54,7 +57,7 @@ final class JoinBacklog {
     void update(long queuedBytes, long nowNanos) {
         if (upToDate && queuedBytes <= options.queuedBytesMax() / 4) {
             joining = false;
-        } else if (!large && queuedBytes > freeBytes) {
+        } else if (!large && queuedBytes > quarterBytes) {
             largeSinceNanos = nowNanos;
             large = true;
         }
@@ -70,8 +73,8 @@ final class JoinBacklog {
         if (!large) {
             return false;
         }
-        double used =
+        double timeShare =
                 (double) (nowNanos - largeSinceNanos) / TimeUnit.MILLISECONDS.toNanos(slowMillis);
-        return used < 1 && queuedBytes > freeBytes + used * 2 * freeBytes;
+        return timeShare < 1 && queuedBytes > quarterBytes + timeShare * 2 * quarterBytes;
     }
 }

@@ -10,7 +10,22 @@ import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
 import zabra.storage.Processes;
 
-/** Finds out whether the process that listens on a port may be the server of a data directory. */
+/**
+ * Finds out whether the process that listens on a port may be the server of a data directory. Linux
+ * hides the open files of another user, but shows the commands of that user. The first row that
+ * fits decides:
+ *
+ * <pre>
+ * what Linux shows                                     the process is
+ * its open files                                       where these files are
+ * no user of the port                                  perhaps here
+ * Docker's proxy has the port                          perhaps here
+ * its user owns one of the directories, or a file      perhaps here
+ * its user cannot write the directories                elsewhere
+ * its user runs servers, all with other directories    elsewhere
+ * anything else                                        perhaps here
+ * </pre>
+ */
 public final class PortHolder {
     private static final int OTHERS_WRITE = 0b000_010_010;
     private static final int OTHERS_ENTER = 0b000_001_001;
@@ -25,8 +40,7 @@ public final class PortHolder {
         }
         Set<Integer> users = Processes.usersListeningOn(port);
         return !users.isEmpty()
-                && users.stream()
-                        .allMatch(user -> !forwards(user, port) && isUserElsewhere(user, dirs));
+                && users.stream().allMatch(user -> isUserElsewhere(user, port, dirs));
     }
 
     /** Whether Docker's proxy has the port. The server behind it may have any user. */
@@ -43,8 +57,10 @@ public final class PortHolder {
                 .map(OwnerProcess::read);
     }
 
-    /** Linux hides the open files of another user, but shows the commands of that user. */
-    private static boolean isUserElsewhere(int user, DataDirs dirs) {
+    private static boolean isUserElsewhere(int user, int port, DataDirs dirs) {
+        if (forwards(user, port)) {
+            return false;
+        }
         try {
             boolean mayWrite = user == 0;
             for (Path directory : DataVolumes.directories(dirs)) {
@@ -89,21 +105,19 @@ public final class PortHolder {
         return (int) Files.getAttribute(file, "unix:mode");
     }
 
-    /**
-     * Whether the user runs servers, and all use other directories. A Zabra server counts as such,
-     * because the caller has found no lock in these directories.
-     */
+    /** Only a ZooKeeper can use these directories, because the caller has found no lock in them. */
     private static boolean runsOnlyOtherServers(int user, DataDirs dirs) {
-        List<OwnerProcess> servers =
-                processesOf(user)
-                        .filter(each ->
-                                each.isZooKeeper()
-                                        ? each.isZooKeeperAlone()
-                                        : each.arguments().contains("server"))
-                        .toList();
+        List<OwnerProcess> servers = processesOf(user).filter(PortHolder::seemsServer).toList();
         return !servers.isEmpty()
                 && servers.stream()
-                        .allMatch(
-                                server -> !server.isZooKeeper() || server.namesOnlyOtherThan(dirs));
+                        .filter(OwnerProcess::isZooKeeper)
+                        .allMatch(zooKeeper -> zooKeeper.namesOnlyOtherThan(dirs));
+    }
+
+    /** ZooKeeper's own server, or any command with the argument of {@code zabra server}. */
+    private static boolean seemsServer(OwnerProcess process) {
+        return process.isZooKeeper()
+                ? process.isZooKeeperAlone()
+                : process.arguments().contains("server");
     }
 }

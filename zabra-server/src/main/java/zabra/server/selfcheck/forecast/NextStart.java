@@ -208,7 +208,9 @@ public final class NextStart {
                         .replace(Step.LOGINS, this::checkLogins)
                         .replace(Step.DATA, _ -> checkData().ifPresent(found::add))
                         .require();
-        if (hasOtherMembers(next, changed.keySet())) {
+        checkSameServer(next);
+        changed.keySet().removeAll(movedPorts(next));
+        if (hasOtherMembers(next)) {
             if (status.member().isPresent()) {
                 found.add(Findings.otherMembersInFiles());
             } else {
@@ -373,7 +375,9 @@ public final class NextStart {
                         Step.ADDRESSES);
             }
             ServerConfig stored = trial.require();
-            if (hasOtherMembers(stored, changed)) {
+            checkSameServer(stored);
+            changed.removeAll(movedPorts(stored));
+            if (hasOtherMembers(stored)) {
                 changed.add(SERVER_LINES);
             }
             if (waits) {
@@ -472,10 +476,10 @@ public final class NextStart {
         }
     }
 
-    /** Also removes the ports from {@code changed} if the server uses them already. */
-    private boolean hasOtherMembers(ServerConfig next, Set<String> changed) throws IOException {
+    /** A member must come back as a member, and with its number. */
+    private void checkSameServer(ServerConfig next) throws IOException {
         if (status.member().isEmpty()) {
-            return next.ensemble().isPresent();
+            return;
         }
         EnsembleConfig member =
                 next.ensemble()
@@ -490,14 +494,26 @@ public final class NextStart {
                             + sid
                             + " into its file myid");
         }
-        Membership now = status.member().get().membership();
+    }
 
-        if (member.present().equals(now.members().get(sid))
-                && !member.present().equals(running.ensemble().orElseThrow().self())) {
-            // A change of the members has moved these ports already.
-            changed.removeAll(Set.of("clientPort", "secureClientPort"));
+    /** The keys of the ports that a change of the members has moved already. */
+    private Set<String> movedPorts(ServerConfig next) {
+        if (status.member().isEmpty()) {
+            return Set.of();
         }
-        return !member.membership().hasSameMembers(now);
+        Member wanted = next.ensemble().orElseThrow().present();
+        Member now = status.member().get().membership().members().get(status.serverId());
+        return wanted.equals(now) && !wanted.equals(running.ensemble().orElseThrow().self())
+                ? Set.of("clientPort", "secureClientPort")
+                : Set.of();
+    }
+
+    private boolean hasOtherMembers(ServerConfig next) {
+        if (status.member().isEmpty()) {
+            return next.ensemble().isPresent();
+        }
+        Membership now = status.member().get().membership();
+        return !next.ensemble().orElseThrow().membership().hasSameMembers(now);
     }
 
     private void checkNewPorts(ServerConfig next) throws IOException {
