@@ -102,7 +102,6 @@ final class EveryRecoveryTest {
         search(JUMPS, 2);
     }
 
-    /** Release 0.4.0 did so. */
     @Test
     void findsThatAnInferredModeShutsAServerOut() {
         shownMode =

@@ -54,14 +54,14 @@ final class OperatorTest {
         assertFound(PlantedBug.named("the epoch is not raised"), LOSS + "|takes effect");
     }
 
-    /** Release 0.3.0 did so: a server that had served the restored tree got a higher epoch. */
+    /** With this bug, a server that has served the restored tree gets a higher epoch. */
     @Test
     @Tag("soak")
     void findsThatGoingBackLetsAShorterLogWin() throws Exception {
         assertFound(PlantedBug.named("going back lets a shorter log win"), LOSS);
     }
 
-    /** Release 0.4.0 did so: a server that had missed an election excluded the old data. */
+    /** With this bug, a server that has missed an election excludes the old data. */
     @Test
     @Tag("soak")
     void findsThatAnInferredModeShutsAServerOut() throws Exception {

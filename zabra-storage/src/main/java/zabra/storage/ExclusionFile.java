@@ -11,7 +11,7 @@ import zabra.protocol.quorum.HistoryEnd;
 /**
  * The file {@code exclusion} beside the snapshots. It has the five numbers of an {@link Exclusion}
  * in decimal. Only {@code zabra restore} writes it. Earlier exclusions are in {@code exclusion.1},
- * {@code exclusion.2} and so on, which release 0.4.0 does not read.
+ * {@code exclusion.2} and so on.
  */
 public final class ExclusionFile {
     private static final String NAME = "exclusion";
@@ -45,7 +45,7 @@ public final class ExclusionFile {
                 return Optional.empty();
             }
             HistoryEnd own = end(text, 1);
-            // Release 0.4.0 copies unknown files when it goes back.
+            // A copied file may belong to another restore.
             Optional<Exclusion> earlier =
                     read(snapshots, depth + 1).filter(each -> each.own().equals(own));
             return Optional.of(

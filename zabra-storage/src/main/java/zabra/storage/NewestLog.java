@@ -14,7 +14,7 @@ import zabra.protocol.Zxid;
  * that a start notices when the directory of the log is empty, or is another one.
  *
  * <p>Invariant: the first transaction of the recorded log is durable. The record changes before
- * that log is truncated away. ZooKeeper and older releases do not update the record.
+ * that log is truncated away. ZooKeeper does not update the record.
  */
 public final class NewestLog {
     static final String NAME = "newestLog";
@@ -78,7 +78,7 @@ public final class NewestLog {
         List<StorageNames.Named> files = files(logs);
         long newestState = states.getFirst().zxid();
         if (states.size() == 1 && newestState != recorded.get().snapshot()) {
-            // An older release has replaced all files by the state of a leader.
+            // The state of a leader has replaced all files, and the record was not updated.
             return Optional.empty();
         }
         Optional<LogStart> log = recorded.get().log();

@@ -11,9 +11,9 @@ import zabra.protocol.Zxid;
  * The file {@code restored} beside the snapshots. It names the last {@code zabra restore}, for
  * going back and for the server's messages. No decision of a server depends on it.
  *
- * <p>Release 0.4.0 ignores that file if it has more than two words. So the file {@code
- * restoredMode} repeats both words, and adds the mode. That mode counts only while the words are
- * the same, because release 0.4.0 copies unknown files when it goes back.
+ * <p>That file has two words. The file {@code restoredMode} repeats both words, and adds the mode.
+ * That mode counts only while the words are the same, because a copied file may belong to another
+ * restore.
  *
  * @param zxid the last zxid of the restored state. It is the same on every server
  * @param saved the name of the directory with the files from before, {@link #NOTHING} or {@link
@@ -24,7 +24,7 @@ public record RestoreMark(long zxid, String saved, Mode mode) {
     public enum Mode {
         EXACT("exact"),
         NEW_EPOCH("new-epoch"),
-        /** Release 0.4.0 or an older one has made the restore, or the file is damaged. */
+        /** The file {@code restoredMode} is missing or damaged, or belongs to another restore. */
         UNKNOWN("unknown");
 
         private final String word;

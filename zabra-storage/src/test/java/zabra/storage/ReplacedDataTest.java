@@ -177,7 +177,7 @@ class ReplacedDataTest {
                 .contains("damaged-1.snapshot.5", "damaged-1.tail", "damaged-1.list");
     }
 
-    /** Release 0.5.0 does not know the links, and a restore moves them away. */
+    /** A restore may have moved the links away. */
     @Test
     void anotherCopyWithTheSameNumberDoesNotCountForTheLinks() throws IOException {
         SimulatedDisk home = new SimulatedDisk("home");
