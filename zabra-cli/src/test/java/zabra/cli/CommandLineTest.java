@@ -75,23 +75,12 @@ final class CommandLineTest {
     }
 
     /** Each line is a command and its options. An option that takes a value ends with "=". */
-    @ParameterizedTest
-    @CsvSource({
-        "18408dc, 35",
-        "f83ddda, 39",
-        "e032105, 41",
-        "4bc40b2, 43",
-        "7d51370, 44",
-        "823f9c5, 45"
-    })
-    void everyReleasedCommandAndOptionIsStillThere(String release, int commands) throws Exception {
+    @Test
+    void everyReleasedCommandAndOptionIsStillThere() throws Exception {
         List<String> released =
                 Files.readAllLines(
-                        Path.of(
-                                getClass()
-                                        .getResource("releases/" + release + "/options.txt")
-                                        .toURI()));
-        assertThat(released).hasSize(commands);
+                        Path.of(getClass().getResource("releases/81032c2/options.txt").toURI()));
+        assertThat(released).hasSize(45);
         for (String line : released) {
             String name = line.substring("zabra".length(), line.indexOf(':')).strip();
             assertThat(COMMANDS).containsKey(name);

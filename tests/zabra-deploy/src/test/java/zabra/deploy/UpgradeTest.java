@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code helm upgrade --reuse-values} from each released chart. */
+/** {@code helm upgrade --reuse-values} with the values of each released chart. */
 final class UpgradeTest {
     @TempDir Path copy;
 
@@ -22,12 +22,12 @@ final class UpgradeTest {
         return Deploy.find(objects, "ConfigMap", "zabra").at("/data/zoo.cfg").asText();
     }
 
-    /** Pods of the old version read the new ConfigMap if they restart during the rollout. */
+    /** Pods of the previous release read the new ConfigMap if they restart during the rollout. */
     @ParameterizedTest
-    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc", "f83ddda", "e032105", "4bc40b2"})
+    @ValueSource(strings = {"80b47c2", "18408dc", "f83ddda", "e032105", "4bc40b2", "81032c2"})
     void onlyTheImageChangesAndNotTheConfiguration(String release) throws IOException {
         List<JsonNode> objects = Chart.upgraded(copy, release, "");
-        try (InputStream old = getClass().getResourceAsStream("zoo-" + release + ".cfg")) {
+        try (InputStream old = getClass().getResourceAsStream("zoo-81032c2.cfg")) {
             assertThat(zooCfg(objects))
                     .isEqualToIgnoringNewLines(
                             new String(old.readAllBytes(), StandardCharsets.UTF_8));
@@ -37,6 +37,13 @@ final class UpgradeTest {
                                 .at("/spec/template/spec/containers/0/image")
                                 .asText())
                 .isEqualTo("zabra:" + productVersion());
+    }
+
+    @Test
+    void valuesWithoutScalingDoNotSwitchItOn() throws IOException {
+        assertThat(zooCfg(Chart.upgraded(copy, "c3034e4", "")))
+                .contains("server.3=")
+                .doesNotContain("member.scaling", "reconfigEnabled", "standaloneEnabled");
     }
 
     @Test

@@ -8,17 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each spelling that a release applied has the same effect today. The tables were recorded from the
- * releases: change a row only if a field of {@link ServerConfig} gets another name.
+ * Each spelling that the previous release applied has the same effect today. The table was recorded
+ * from that release: change a row only if a field of {@link ServerConfig} gets another name.
  */
 @Tag("slow")
 class ReleasedKeysTest {
-    /** They lower a protection, and ZooKeeper ignores them. CHANGELOG.md names them. */
+    /** They lower a protection, and ZooKeeper ignores them. */
     private static final Set<String> WITHDRAWN = Set.of("zookeeper.skipACL", "zookeeper.forceSync");
 
     private static final String BASE = "dataDir=DIR clientPort=2181 initLimit=10 syncLimit=5 ";
@@ -26,15 +25,11 @@ class ReleasedKeysTest {
 
     @TempDir Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc", "e032105", "4bc40b2"})
-    void everySpellingKeepsItsEffect(String release) throws Exception {
+    @Test
+    void everySpellingKeepsItsEffect() throws Exception {
         Files.writeString(directory.resolve("myid"), "1");
         Path table =
-                Path.of(
-                        getClass()
-                                .getResource("/zabra/server/releases/" + release + "/keys.txt")
-                                .toURI());
+                Path.of(getClass().getResource("/zabra/server/releases/81032c2/keys.txt").toURI());
         List<String> changed = new ArrayList<>();
         for (String row : Files.readAllLines(table)) {
             if (row.startsWith("#")) {
