@@ -62,7 +62,8 @@ class ReleasedMemberDataTest {
         "4bc40b2, 0",
         "7d51370, 0",
         "823f9c5, 0",
-        "c9cbf67, 0"
+        "c9cbf67, 0",
+        "81032c2, 0"
     })
     void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
         FileSystemDisk disk = copyData(release);
@@ -86,7 +87,8 @@ class ReleasedMemberDataTest {
         "4bc40b2, 0x200000003",
         "7d51370, 0x200000006",
         "823f9c5, 0x200000003",
-        "c9cbf67, 0x200000003"
+        "c9cbf67, 0x200000003",
+        "81032c2, 0x200000003"
     })
     void itsBackupIsRestored(String release, long lastZxid) throws Exception {
         FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
@@ -97,7 +99,7 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4bc40b2", "7d51370", "823f9c5", "c9cbf67"})
+    @ValueSource(strings = {"4bc40b2", "7d51370", "823f9c5", "c9cbf67", "81032c2"})
     void itsRecordOfTheLogShowsALostLog(String release) throws Exception {
         FileSystemDisk disk = copyData(release);
         assertThat(NewestLog.findLoss(disk, disk)).isEmpty();
