@@ -154,7 +154,7 @@ class CheckCommandTest {
                                         "clientPort=" + TestClients.freePort(),
                                         "memory.budgetBytes=16777216")))
                 .isEqualTo(1);
-        assertThat(out.toString()).contains("has 10 MiB for them").contains("refuse creates");
+        assertThat(out.toString()).contains("has 10.7 MiB for them").contains("refuse creates");
     }
 
     @Test
@@ -365,9 +365,11 @@ class CheckCommandTest {
                         "syncLimit=5",
                         "preAllocSize=16",
                         "admin.enableServer=false");
+                // A server reads its file again, so the next server must not change that file.
+                Path own = Files.copy(file, directory.resolve("zoo" + i + ".cfg"));
                 servers.add(
                         ZabraServer.start(
-                                ConfigReader.ofThisProcess().read(file, List.of()).config()));
+                                ConfigReader.ofThisProcess().read(own, List.of()).config()));
             }
             assertThat(check("--wait=60", "--json", file)).as(out::toString).isZero();
             assertThat(out.toString()).contains("Zabra, leader");
