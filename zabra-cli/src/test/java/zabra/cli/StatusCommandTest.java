@@ -60,7 +60,7 @@ final class StatusCommandTest {
     void findingsGoWhenTheyAreMended() throws Exception {
         Files.createDirectories(home.resolve("data/saved-1"));
         Files.createFile(home.resolve("data/replaced-1-zxid-5-znodes-9.zip"));
-        start("forceSync=no");
+        start("forceSync=no", "autopurge.purgeInterval=0");
         Run first = await("status", "[backup-none]");
         assertThat(first.code()).isOne();
         assertThat(first.out())
@@ -90,13 +90,14 @@ final class StatusCommandTest {
         start(
                 login[0],
                 login[1],
+                "autopurge.purgeInterval=0",
                 "load.administrators=digest:" + DigestAuthProvider.digest("SHA1", "ann:secret"));
         Run stranger = run("status --accept=server-alone --auth digest:bob:x");
         assertThat(stranger.code()).as(stranger.out()).isEqualTo(3);
         assertThat(stranger.out()).contains("[server-details-unknown]").doesNotContain("purge");
         // Digest takes any password, so this login protects nothing.
         await("status --auth digest:ann:secret", "[tree-open]");
-        start(login[0], login[1], "4lw.commands.whitelist=safe");
+        start(login[0], login[1], "4lw.commands.whitelist=safe", "autopurge.purgeInterval=0");
         await("status", "[purge-off]");
     }
 
