@@ -124,7 +124,7 @@ def side(kind: str, home: Path | None, lab: Lab, state: State) -> Iterator[Side]
     lines += [f"admin.serverPort={admin}", "admin.serverAddress=127.0.0.1"]
     server = lab.make(kind, extra=[*lines, f"console.port={console}", "console.ipIdentity=true"] if home else lines)
     config = server.directory / "zoo.cfg"
-    config.write_text(config.read_text().replace("admin.enableServer=false\n", ""))
+    config.write_text(config.read_text().replace("admin.enableServer=false", "admin.enableServer=true"))
     if home:
         server.command[0] = home / "bin" / "zabra"
     else:
