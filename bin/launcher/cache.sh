@@ -9,7 +9,7 @@ checksum() {
     text=$(
         printf '%s\n' "$(<"$java_home/release")"
         stat -L -c %s "$java_home/lib/modules" 2>/dev/null || stat -L -f %z "$java_home/lib/modules" 2>/dev/null
-        cd "$lib" && { stat -L -c '%n %s %Y' -- *.jar 2>/dev/null || stat -L -f '%N %z %m' -- *.jar; }
+        cd "$lib" && { stat -L -c '%n %s %Y' -- *.jar 2>/dev/null || stat -L -f '%N %z %m' -- *.jar 2>/dev/null; }
     ) || true
     local IFS=$' \n"=.,:+-/()'
     words "$text"
