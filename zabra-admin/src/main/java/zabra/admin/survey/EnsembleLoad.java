@@ -67,14 +67,18 @@ public record EnsembleLoad(
                         : limits.stream()
                                 .map(each -> each.map(_ -> new Sizes(List.of(), List.of())))
                                 .toList();
-        // Older releases have no such report, which does not make the rest incomplete.
-        Capacity capacity = capacity(servers.askAgain(last, Operations.CAPACITY.call()));
+        var capacity = servers.askAgain(last, Operations.CAPACITY.call());
         return Result.of(
                 IntStream.range(0, load.size())
-                        .<Answer<?>>mapToObj(i -> last.get(i).isGood() ? load.get(i) : last.get(i))
+                        .<Answer<?>>mapToObj(
+                                i -> capacity.get(i).isGood() ? load.get(i) : capacity.get(i))
                         .toList(),
                 new EnsembleLoad(
-                        traffic(load), sizes(last), events(events), limits(limits), capacity));
+                        traffic(load),
+                        sizes(last),
+                        events(events),
+                        limits(limits),
+                        capacity(capacity)));
     }
 
     public static Traffic traffic(List<Answer<Load>> answers) {
