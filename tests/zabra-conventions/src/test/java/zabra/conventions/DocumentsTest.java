@@ -54,13 +54,13 @@ final class DocumentsTest {
             divergence divergence#what-monitors-notice embedding failover findings formats images
             install internals/bounds internals/recovery-rules internals/releasing
             internals/scenarios internals/simulation internals/storage internals/zab kubernetes
-            limits load load#limits load#without-a-command logins#users-with-passwords
-            machine#the-aot-cache members members#without-reconfiguration metrics migration
-            migration#out-of-hbase-nifi-or-solr monitoring operations operations#restart-all-servers
-            recovery recovery#a-lost-log recovery#a-server-was-left-out recovery#access-rules
-            recovery#damaged-files recovery#go-back recovery#saved-copies
-            recovery#the-quorum-is-lost-for-good reload reload#users-and-passwords rights
-            rights#administrators s3 security security#admit-only-listed-servers security#renewal
+            limits load load#limits logins#users-with-passwords machine#the-aot-cache members
+            members#without-reconfiguration metrics migration migration#out-of-hbase-nifi-or-solr
+            monitoring operations operations#restart-all-servers recovery recovery#a-lost-log
+            recovery#a-server-was-left-out recovery#access-rules recovery#damaged-files
+            recovery#go-back recovery#saved-copies recovery#the-quorum-is-lost-for-good reload
+            reload#users-and-passwords reload#without-a-command rights rights#administrators s3
+            security security#admit-only-listed-servers security#renewal
             security#replace-the-authority semantics shell status status#accept-a-finding
             status#backups status#changed-files status#may-a-server-stop
             status#what-healthy-predicts testing upgrading

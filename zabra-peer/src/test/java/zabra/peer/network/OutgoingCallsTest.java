@@ -89,7 +89,7 @@ final class OutgoingCallsTest implements MemberCalls.Outcome {
         call();
         connect().end();
         call();
-        assertThat(results).hasSize(2).allMatch(problem -> problem.contains("older Zabra"));
+        assertThat(results).hasSize(2).allMatch(problem -> problem.contains("may be ZooKeeper"));
         assertThat(dials).hasSize(1);
         loop.pass(OutgoingCalls.PAUSE_MILLIS);
         call();

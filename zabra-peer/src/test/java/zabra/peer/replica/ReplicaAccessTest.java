@@ -15,7 +15,7 @@ import zabra.protocol.txn.RequestRecord;
 import zabra.tree.acl.Acls;
 import zabra.tree.prepare.WriteRequest;
 
-/** ZooKeeper and older releases forward writes that no lane has checked. */
+/** ZooKeeper forwards writes that no lane has checked. */
 final class ReplicaAccessTest {
     private static final Id STRANGER = new Id("ip", "10.0.0.66");
 

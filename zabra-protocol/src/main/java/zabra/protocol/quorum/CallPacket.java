@@ -8,8 +8,7 @@ import zabra.protocol.JuteWriter;
  * its own, so ZooKeeper closes the connection. Calls never share a connection with the messages of
  * Zab.
  *
- * @param sender the number of a server that probes the port. Release 0.5.0 neither sends nor reads
- *     it
+ * @param sender the number of a server that probes the port
  */
 public record CallPacket(byte[] data, OptionalLong sender) {
     /** The first four bytes of each packet. */
