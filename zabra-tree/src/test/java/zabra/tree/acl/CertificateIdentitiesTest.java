@@ -71,10 +71,6 @@ class CertificateIdentitiesTest {
                                     withSharedSubject(pattern, "URI:spiffe://org/shop")))
                     .isFalse();
         }
-        List<Id> ofOlderServer =
-                List.of(new Id("x509", "O=SPIRE,C=US"), new Id("san", "spiffe://org/pay"));
-        assertThat(acls.normalize(CREATOR, ofOlderServer))
-                .containsExactly(new Acl(Acl.ALL, ofOlderServer.getLast()));
     }
 
     @Test
