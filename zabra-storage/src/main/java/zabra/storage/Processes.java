@@ -59,7 +59,9 @@ public final class Processes {
         /** Whether the directory has this file under the same name. */
         public boolean isIn(Path directory) {
             Path last = name.getFileName();
-            return last != null && is(directory.resolve(last));
+            return last != null
+                    && directory.getFileSystem().equals(last.getFileSystem())
+                    && is(directory.resolve(last));
         }
     }
 
