@@ -2,6 +2,7 @@ package zabra.tools.script;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URISyntaxException;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import zabra.storage.Processes;
 
 /**
  * A second process, which stops the command if {@code zabra lock} is killed or suspended. It reads
@@ -54,7 +56,8 @@ final class Watchdog implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", DETACHED, "sh");
         builder.command().add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         builder.command().addAll(SMALL_JVM);
-        builder.command().addAll(List.of("-cp", ownJar(), Watchdog.class.getName(), mark));
+        String classPath = jarOf(Watchdog.class) + File.pathSeparator + jarOf(Processes.class);
+        builder.command().addAll(List.of("-cp", classPath, Watchdog.class.getName(), mark));
         List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")
                 .forEach(builder.environment()::remove);
         Watchdog watchdog = new Watchdog(builder.redirectError(Redirect.INHERIT).start());
@@ -67,14 +70,9 @@ final class Watchdog implements AutoCloseable {
         return watchdog;
     }
 
-    private static String ownJar() throws IOException {
+    private static String jarOf(Class<?> type) throws IOException {
         try {
-            return Path.of(
-                            Watchdog.class
-                                    .getProtectionDomain()
-                                    .getCodeSource()
-                                    .getLocation()
-                                    .toURI())
+            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
                     .toString();
         } catch (URISyntaxException e) {
             throw new IOException(e);
@@ -118,6 +116,8 @@ final class Watchdog implements AutoCloseable {
         CommandProcesses processes = new CommandProcesses(args[0]);
         BlockingQueue<Order> received = new LinkedBlockingQueue<>();
         Thread.ofPlatform().daemon().start(() -> receive(processes, received));
+        // Searches once, so that a watchdog that cannot search fails before the command starts.
+        processes.find();
         System.out.write(READY);
         System.out.flush();
         Order last = received.take();
