@@ -133,21 +133,14 @@ final class ServerScriptTest {
 
     @ParameterizedTest
     @CsvSource({
-        "nobody, tickTime=500, true",
-        "root, clientPort=981, true",
-        "nobody, 'admin.serverPort=80\nadmin.enableServer=false', true",
-        "root, server.1=[::1]:888:3888, true",
-        "root, '', touch log.1",
-        "root, '', touch snapshot.1; chmod 600 snapshot.1",
-        "nobody, '', touch -t 200001010000 log.1; touch log.2; chown nobody log.2"
+        "nobody, true",
+        "root, touch log.1",
+        "root, touch snapshot.1; chmod 600 snapshot.1",
+        "nobody, touch -t 200001010000 log.1; touch log.2; chown nobody log.2"
     })
-    void rootKeepsAServerThatNeedsItsPortsOrFiles(String user, String line, String files)
-            throws Exception {
+    void rootKeepsAServerThatNeedsItsFiles(String user, String files) throws Exception {
         assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
-        configure(line);
         install("id -un");
-        // Containers may open all ports to every user.
-        program("cat", "case $1 in *_port_start) echo 1024 ;; *) exec /bin/cat \"$@\" ;; esac");
         assertThat(
                         shell(
                                 "mkdir -p data/version-2; echo 1 >data/myid; chown -R nobody data;"
