@@ -162,11 +162,6 @@ public record MachineOptions(
         return with(upgrading, failoverMillis, tuning);
     }
 
-    /** For servers whose sessions all depend on leases: global ones, with the fast failover. */
-    public MachineOptions withLeases() {
-        return with(MemberOptions.DEFAULT, failoverMillis > 0 ? failoverMillis : 500, tuning);
-    }
-
     /** For a server that offers no heartbeats, like ZooKeeper. */
     public MachineOptions withoutFailover() {
         return with(clients, 0, tuning);
