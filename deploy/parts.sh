@@ -74,8 +74,8 @@ find_jmods() {
     done < <(java_places)
 }
 
-# zabra_version: the version in pom.xml. It loses its -SNAPSHOT where this commit has the tag of the release, v0.9.0 for
-# 0.9.0-SNAPSHOT, and nothing was changed since.
+# zabra_version: the version in pom.xml. It loses its -SNAPSHOT where this commit has the tag of the release, v0.10.0 for
+# 0.10.0-SNAPSHOT, and nothing was changed since.
 zabra_version() {
     local version tag
     version=$(sed -n 's/.*<revision>\(.*\)<\/revision>.*/\1/p' pom.xml)

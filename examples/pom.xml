@@ -22,12 +22,12 @@
         <dependency>
             <groupId>io.zabra</groupId>
             <artifactId>zabra-client</artifactId>
-            <version>0.9.0-SNAPSHOT</version>
+            <version>0.10.0-SNAPSHOT</version>
         </dependency>
         <dependency>
             <groupId>io.zabra</groupId>
             <artifactId>zabra-testkit</artifactId>
-            <version>0.9.0-SNAPSHOT</version>
+            <version>0.10.0-SNAPSHOT</version>
             <scope>test</scope>
         </dependency>
         <dependency>

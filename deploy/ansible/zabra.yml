@@ -1,7 +1,7 @@
 # Installs Zabra on Debian or Ubuntu, replaces ZooKeeper's package, or updates Zabra. It stops one server at a time, the
 # leader last, and ends at the first failure. It never changes an existing zoo.cfg. docs/install.md has an inventory.
 #
-#   ansible-playbook -i inventory.yml zabra.yml -e zabra_package=$PWD/zabra_0.9.0_amd64.deb
+#   ansible-playbook -i inventory.yml zabra.yml -e zabra_package=$PWD/zabra_0.10.0_amd64.deb
 - name: Look at all servers
   hosts: zabra
   become: true

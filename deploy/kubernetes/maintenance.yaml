@@ -24,7 +24,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: maintenance
-      image: zabra:0.9.0
+      image: zabra:0.10.0
       imagePullPolicy: IfNotPresent
       command:
         - /jre/bin/java
@@ -73,7 +73,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: maintenance
-      image: zabra:0.9.0
+      image: zabra:0.10.0
       imagePullPolicy: IfNotPresent
       command:
         - /jre/bin/java
@@ -122,7 +122,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: maintenance
-      image: zabra:0.9.0
+      image: zabra:0.10.0
       imagePullPolicy: IfNotPresent
       command:
         - /jre/bin/java

@@ -1,7 +1,7 @@
 id: b2cc0e25-1334-3b9d-86ac-ef64ab43ce4e
 name: "Zabra: an ensemble of three"
 schemaVersion: designs.meshery.io/v1beta3
-version: 0.9.0
+version: 0.10.0
 components:
 - id: e5a005af-bc16-344b-a971-84915c1f555f
   schemaVersion: components.meshery.io/v1beta2
@@ -42,7 +42,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     spec:
       maxUnavailable: 1
       unhealthyPodEvictionPolicy: AlwaysAllow
@@ -90,7 +90,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     automountServiceAccountToken: false
 - id: fe8939b6-22b8-3589-8441-302c242149db
   schemaVersion: components.meshery.io/v1beta2
@@ -131,7 +131,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     data:
       zoo.cfg: |
         dataDir=/data
@@ -196,7 +196,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     rules:
     - apiGroups:
       - apps
@@ -245,7 +245,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     roleRef:
       apiGroup: rbac.authorization.k8s.io
       kind: Role
@@ -293,7 +293,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     spec:
       clusterIP: None
       publishNotReadyAddresses: true
@@ -352,7 +352,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     spec:
       type: ClusterIP
       selector:
@@ -402,7 +402,7 @@ components:
       labels:
         app.kubernetes.io/name: zabra
         app.kubernetes.io/instance: zabra
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
         app.kubernetes.io/component: server
     spec:
       serviceName: zabra-headless
@@ -457,7 +457,7 @@ components:
                 app.kubernetes.io/component: server
           containers:
           - name: zabra
-            image: zabra:0.9.0
+            image: zabra:0.10.0
             imagePullPolicy: IfNotPresent
             command:
             - /jre/bin/java

@@ -2,8 +2,8 @@ apiVersion: v2
 name: zabra
 description: A coordination server that replaces Apache ZooKeeper
 type: application
-version: 0.9.0
-appVersion: 0.9.0
+version: 0.10.0
+appVersion: 0.10.0
 kubeVersion: ">=1.20.0-0"
 keywords: [zookeeper, coordination, consensus]
 annotations:

@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   maxUnavailable: 1
   # One that does not serve anyway must not hold up a drain.
@@ -27,7 +27,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 automountServiceAccountToken: false
 ---
 apiVersion: v1
@@ -37,7 +37,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 data:
   zoo.cfg: |
     dataDir=/data
@@ -71,7 +71,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
   - apiGroups:
       - apps
@@ -89,7 +89,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -107,7 +107,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -136,7 +136,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   type: ClusterIP
   selector:
@@ -155,7 +155,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: server
 spec:
   serviceName: zabra-headless
@@ -212,7 +212,7 @@ spec:
               app.kubernetes.io/component: server
       containers:
         - name: zabra
-          image: zabra:0.9.0
+          image: zabra:0.10.0
           imagePullPolicy: IfNotPresent
           # The image's own, with flags between: in the environment they would be those of every command run beside it, too.
           command:

@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 data:
   zoo.cfg: |
     dataDir=/data

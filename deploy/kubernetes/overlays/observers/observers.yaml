@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: zabra
     app.kubernetes.io/instance: zabra
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: observer
 spec:
   serviceName: zabra-headless
@@ -63,7 +63,7 @@ spec:
               app.kubernetes.io/component: observer
       containers:
         - name: zabra
-          image: zabra:0.9.0
+          image: zabra:0.10.0
           imagePullPolicy: IfNotPresent
           # The image's own, with flags between: in the environment they would be those of every command run beside it, too.
           command:

@@ -36,7 +36,7 @@ final class DesignTest {
         design.put("id", id("design"));
         design.put("name", "Zabra: an ensemble of three");
         design.put("schemaVersion", "designs.meshery.io/v1beta3");
-        design.put("version", "0.9.0");
+        design.put("version", "0.10.0");
         ArrayNode components = design.putArray("components");
         for (JsonNode object : Deploy.objects(Deploy.path("kubernetes/base/zabra.yaml"))) {
             components.add(component(object));
