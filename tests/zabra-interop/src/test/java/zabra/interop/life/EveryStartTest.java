@@ -288,20 +288,31 @@ final class EveryStartTest {
                 .doesNotContain("OutOfMemoryError");
     }
 
-    /** In a network of its own, the test can reserve the port for root. */
-    @Test
-    void rootKeepsAServerWhosePortTheOwnerMayNotOpen() throws Exception {
+    /** In a network of its own, the test can reserve the ports below 65000 for root. */
+    @ParameterizedTest
+    @CsvSource({
+        "clientPort=2181, cannot open clientPort",
+        "server.1=127.0.0.1:2888:65002 standaloneEnabled=false, cannot open the quorum port",
+        "admin.serverPort=8080 admin.enableServer=true, cannot open admin.serverPort",
+        "admin.serverPort=8080, Running as nobody"
+    })
+    void rootKeepsOnlyAServerWhosePortTheOwnerMayNotOpen(String lines, String said)
+            throws Exception {
         assumeRoot();
         assumeTrue(begin("unshare --net ip link set lo up").waitFor() == 0, "needs root on Linux");
         run(
+                "printf '%s\\n' clientPort=65001 initLimit=10 syncLimit=5 "
+                        + lines
+                        + " >>conf/zoo.cfg");
+        run(
                 """
-                chown nobody data
+                echo 1 >data/myid && chown -R nobody data
                 unshare --net bash -ec 'ip link set lo up
-                    echo 65000 65535 >/proc/sys/net/ipv4/ip_local_port_range
+                    echo 65010 65535 >/proc/sys/net/ipv4/ip_local_port_range
                     echo 65000 >/proc/sys/net/ipv4/ip_unprivileged_port_start
                     zkServer.sh start'
                 """);
-        assertThat(output()).contains("Running as root", "cannot open clientPort", "STARTED");
+        assertThat(output()).contains(said, "STARTED");
     }
 
     /** A service keeps its user, but zkServer.sh would start the server as root. */
