@@ -44,7 +44,7 @@ final class LockCommandTest {
             orphan=$(sleep 300 >/dev/null & echo $!)
             trap 'echo >>terms' TERM
             echo $child $orphan $$
-            while :; do wait; done
+            while kill -0 $child 2>/dev/null; do wait; done
             """;
 
     @TempDir Path home;
