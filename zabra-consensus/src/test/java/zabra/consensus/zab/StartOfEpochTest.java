@@ -15,6 +15,7 @@ import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Diff;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Snap;
 
 /** How long server 1 waits for the start of an epoch, as a joining voter or as the elected one. */
@@ -215,6 +216,20 @@ final class StartOfEpochTest {
         elect(3);
         server.zab.onVote(member, vote(PeerState.LOOKING, 3));
         server.dialed(3);
+        assertThat(millisUntilItLooks()).isEqualTo(LIMIT);
+    }
+
+    /** A ZooKeeper that returns to the ensemble may have voted before this server heard of it. */
+    @Test
+    void aLaterVoteWithoutTheMarkSwitchesThemOffAfterAnEpochWithTheFastFailover() {
+        server = create(TIMEOUT);
+        server.zab.onClosed(server.serve(new Heartbeats(TIMEOUT / 5)));
+        round = 7;
+        Notification elected = Notification.of(PeerState.LOOKING, 2, z(2, 9), round, 2, "");
+        hear(3, elected);
+        server.zab.onVote(2, elected);
+        assertThat(server.zab.leader()).isEqualTo(2);
+        server.dialed(2);
         assertThat(millisUntilItLooks()).isEqualTo(LIMIT);
     }
 
