@@ -102,17 +102,28 @@ final class ReplyPace {
         boolean idle = delivery.state() == Delivery.State.DONE && output.bytes() == 0;
         owedBytes = idle && !moreToCome ? 0 : Math.max(0, owedBytes - bytes);
         boolean isYoung = ageMillis(now) <= FAST_MILLIS;
-        if (wasOwed && isYoung && (owedBytes == 0 || arrivedBytes >= replyBytes)) {
+        boolean hasArrived = wasOwed && (owedBytes == 0 || arrivedBytes >= replyBytes);
+        if (hasArrived && isYoung) {
             restart(now);
             enter(State.FAST, replyBytes);
         } else if (owedBytes > 0 && delivery.state() == Delivery.State.REFUSED) {
             enter(State.REFUSED, 0);
         } else if (owedBytes == 0 && !isYoung) {
             end();
-        } else if (startedLate || (!isYoung && output.bytes() > 0 && !output.isBlocked())) {
+        } else {
+            takeRoom(output, isYoung, now);
+        }
+    }
+
+    /** Sets the room that a reply takes while it is under way. */
+    private void takeRoom(ConnectionOutput output, boolean isYoung, long now) {
+        boolean serverIsSlow = !isYoung && output.bytes() > 0 && !output.isBlocked();
+        boolean mayAwaitResend =
+                arrivedBytes == 0 && owedBytes > 0 && ageMillis(now) < RESEND_MILLIS;
+        if (startedLate || serverIsSlow) {
             // The client is not the cause. Cases: a full link, and TLS on a tenth of a core.
             enter(isYoung ? State.NEW : State.SLOW, -replyBytes);
-        } else if (arrivedBytes == 0 && owedBytes > 0 && ageMillis(now) < RESEND_MILLIS) {
+        } else if (mayAwaitResend) {
             enter(State.NEW, -replyBytes);
         } else if (!isYoung) {
             enter(State.SLOW, -Math.min(replyBytes, arrivedBytes * SOON_MILLIS / ageMillis(now)));
