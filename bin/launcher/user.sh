@@ -36,8 +36,8 @@ owner_problem() {
     problem=${problem:-${1:-}}
     if [ -z "$problem" ]; then
         problem=$(check_problem "${as_owner[@]}")
-        # A mistake that also stops root must not leave files of root behind.
-        [[ -z $problem || -z $(check_problem env) ]] || problem=
+        # A mistake that also stops root must not leave files of root behind. But only root can ever open a forbidden port.
+        [[ -z $problem || $problem == 'cannot open '* || -z $(check_problem env) ]] || problem=
     fi
     echo "${problem%%$'\n'*}"
 }

@@ -151,6 +151,19 @@ final class ServerScriptTest {
     }
 
     @Test
+    void rootKeepsAServerThatNeedsItsPortAlthoughItsOwnCheckFails() throws Exception {
+        assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
+        install(
+                """
+                [ "$2" = --check ] || exec id -un
+                [ "$(id -u)" = 0 ] && echo 'no Kerberos KDC answers' || echo 'zabra: cannot open clientPort'
+                exit 2
+                """);
+        assertThat(shell("mkdir data; chown nobody data; chmod -R a+rX .")).isZero();
+        assertThat(run("start-foreground")).isEqualTo(new Outcome(0, "root\n"));
+    }
+
+    @Test
     void theOwnersServerGetsTheOwnersHomeUnlessAFileChoosesOne() throws Exception {
         assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
         install("echo \"$HOME ${XDG_CACHE_HOME:-}\"");
