@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +81,20 @@ final class EmbeddingTest {
             write("config.watch=true\nautopurge.purgeInterval=1");
             assertThat(ReloadSite.eventually(() -> status().matches("(?s)\\{(?!.*purge-off).*")))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void aReloadTriesThePortOfTheProgramAndNotThatOfTheFile() throws Exception {
+        try (ServerSocket other = new ServerSocket(0)) {
+            String port = "clientPort=" + other.getLocalPort();
+            try (var _ = start(read(write(port)))) {
+                write(port + "\ntickTime=500");
+                assertThat(Run.of("reload", home.resolve("data").toString()).toString())
+                        .contains("tickTime")
+                        .doesNotContain("clientPort");
+                assertThat(status()).doesNotContain("restart-fails");
+            }
         }
     }
 

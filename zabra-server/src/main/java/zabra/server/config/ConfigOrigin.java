@@ -58,6 +58,10 @@ public final class ConfigOrigin {
     final Map<ConfigKey, RawSetting> given;
     final IndexedKeys families;
     final Reading reading;
+
+    /** The port that an embedding program has put in the place of the file's port. */
+    private final Optional<ClientPortOptions> ownPort;
+
     private final Map<String, Object> derived = new TreeMap<>();
 
     private ConfigOrigin() {
@@ -70,6 +74,7 @@ public final class ConfigOrigin {
         given = Map.of();
         families = new IndexedKeys(new Settings());
         reading = new Reading(Map.of(), Map.of(), Map.of());
+        ownPort = Optional.empty();
     }
 
     ConfigOrigin(
@@ -93,6 +98,7 @@ public final class ConfigOrigin {
                         new LinkedHashMap<>(settings.inFile()),
                         new LinkedHashMap<>(settings.mistakes()),
                         new LinkedHashMap<>(settings.warningsByText()));
+        ownPort = Optional.empty();
         derived.put(AUTH_PROVIDERS, schemes(families));
         derived.put("superUser", families.superUsers());
         derived.put("clientPort", address(config.clientPort()));
@@ -101,17 +107,35 @@ public final class ConfigOrigin {
 
     /** The same origin after a change of live keys. */
     ConfigOrigin(ConfigOrigin before, Settings settings, IndexedKeys families, Reading reading) {
+        this(before, settings, families, reading, before.ownPort);
+    }
+
+    private ConfigOrigin(
+            ConfigOrigin before,
+            Settings settings,
+            IndexedKeys families,
+            Reading reading,
+            Optional<ClientPortOptions> ownPort) {
         reader = before.reader;
         file = before.file;
         text = before.text;
         overrides = before.overrides;
         repeatable = before.repeatable;
+        this.ownPort = ownPort;
         applied = settings.applied();
         given = new LinkedHashMap<>(settings.all());
         this.families = families;
         this.reading = reading;
         derived.putAll(before.derived);
         derived.put("superUser", families.superUsers());
+        ownPort.ifPresent(port -> derived.put("clientPort", address(port)));
+    }
+
+    /** Each later reading gets this port, too, because the program would set it at a restart. */
+    ConfigOrigin withClientPort(ClientPortOptions port) {
+        return repeatable
+                ? new ConfigOrigin(this, settings(), families, reading, Optional.of(port))
+                : this;
     }
 
     /** Records that JMX has set a key of this configuration, so that a reload lists the key. */
@@ -176,12 +200,19 @@ public final class ConfigOrigin {
     /** Reads the files as they are now, with the flags and the variables of another process. */
     public LoadedConfig readAgain(Map<String, String> variables, Properties properties)
             throws ConfigException {
-        return reader.with(variables, properties).read(file.orElse(null), overrides);
+        return readWith(reader.with(variables, properties));
     }
 
     /** Reads the files as they are now, with the flags and the environment of the first time. */
     public LoadedConfig readAgain() throws ConfigException {
-        return reader.read(file.orElse(null), overrides);
+        return readWith(reader);
+    }
+
+    private LoadedConfig readWith(ConfigReader next) throws ConfigException {
+        LoadedConfig loaded = next.read(file.orElse(null), overrides);
+        return new LoadedConfig(
+                ownPort.map(loaded.config()::withClientPort).orElse(loaded.config()),
+                loaded.risks());
     }
 
     /**

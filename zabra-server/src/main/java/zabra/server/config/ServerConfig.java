@@ -77,7 +77,7 @@ public record ServerConfig(
     }
 
     public ServerConfig withClientPort(ClientPortOptions changed) {
-        return with(changed, ensemble);
+        return with(changed, ensemble).withOrigin(origin.withClientPort(changed));
     }
 
     /** The options of each kind of TLS port. */
@@ -94,8 +94,8 @@ public record ServerConfig(
     }
 
     /**
-     * Whether the server deletes no old snapshots and logs, even on a full disk. An interval of 0
-     * means that, unless it is only the default.
+     * Whether the server deletes no old snapshots and logs, even on a full disk. True only if
+     * somebody has set the interval to 0.
      */
     public boolean isPurgeOff() {
         return purge.interval().isZero() && origin.hasPurgeInterval();
