@@ -56,7 +56,7 @@ final class ServerCommand extends Subcommand {
     /** The scripts set this variable if they run the check as the server's user. */
     private static final boolean AS_SERVER = System.getenv("ZABRA_CHECK_AS_SERVER") != null;
 
-    /** zkServer.sh sets it before root gives the server to the owner of the data. */
+    /** Whether the check binds the ports. zkServer.sh asks for that before it changes the user. */
     private static final boolean TRIES_PORTS = System.getenv("ZABRA_CHECK_PORTS") != null;
 
     private static final String NO_START = "this user could not start the server here: ";
@@ -228,7 +228,9 @@ final class ServerCommand extends Subcommand {
         return Optional.empty();
     }
 
-    /** The admin port counts, too: the server of root would have that port. */
+    /**
+     * A server starts without its admin port. That port still counts, because root could open it.
+     */
     private static Optional<String> forbiddenPort(ServerConfig config) {
         if (!TRIES_PORTS) {
             return Optional.empty();

@@ -45,7 +45,7 @@ public final class ExclusionFile {
                 return Optional.empty();
             }
             HistoryEnd own = end(text, 1);
-            // A copied file may belong to another restore.
+            // An earlier exclusion with another end of history is from another restore.
             Optional<Exclusion> earlier =
                     read(snapshots, depth + 1).filter(each -> each.own().equals(own));
             return Optional.of(

@@ -19,7 +19,7 @@ final class UnreadLogs {
      */
     record Rest(long zxid, String file, long offset, long recordBefore) {}
 
-    /** A file that its caller must close, and must read from the offset on. */
+    /** An open file. The caller reads from the offset on, and closes the file. */
     record Opened(TxnLogReader reader, long offset, long recordBefore) {}
 
     private final Disk disk;

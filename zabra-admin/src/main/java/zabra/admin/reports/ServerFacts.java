@@ -46,7 +46,7 @@ public record ServerFacts(
     public static final long STOP_EVIDENCE_MILLIS_MAX = 15_000;
 
     /**
-     * What a prediction needs. ZooKeeper tells nothing of it.
+     * The evidence about the next failure. ZooKeeper gives none.
      *
      * @param backup the last backup of this server's files
      * @param store what that backup has last said about its store

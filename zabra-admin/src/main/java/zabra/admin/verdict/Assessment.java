@@ -98,7 +98,7 @@ public record Assessment(
         Set<String> ids = new HashSet<>(accepted);
         ids.addAll(facts.accepted());
         if (ids.contains(FindingKind.SERVER_DETAILS_UNKNOWN.id())) {
-            // A late answer also hides the details of a server.
+            // A late answer also leaves the details unknown, so the same id accepts both.
             ids.add(FindingKind.SERVER_LATE.id());
         }
         List<Line> lines = lines(judge.findings(), ids);

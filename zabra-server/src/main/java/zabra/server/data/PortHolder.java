@@ -17,7 +17,7 @@ import zabra.storage.Processes;
  *
  * <pre>
  * what Linux shows                                     the process is
- * its open files                                       where these files are
+ * its open files                                       here, unless they are all in other directories
  * no user of the port                                  perhaps here
  * Docker's proxy has the port                          perhaps here
  * its user owns one of the directories, or a file      perhaps here
@@ -105,7 +105,10 @@ public final class PortHolder {
         return (int) Files.getAttribute(file, "unix:mode");
     }
 
-    /** Only a ZooKeeper can use these directories, because the caller has found no lock in them. */
+    /**
+     * Whether the user runs servers, and none uses these directories. A Zabra server would have
+     * locked them.
+     */
     private static boolean runsOnlyOtherServers(int user, DataDirs dirs) {
         List<OwnerProcess> servers = processesOf(user).filter(PortHolder::seemsServer).toList();
         return !servers.isEmpty()
@@ -114,7 +117,7 @@ public final class PortHolder {
                         .allMatch(zooKeeper -> zooKeeper.namesOnlyOtherThan(dirs));
     }
 
-    /** ZooKeeper's own server, or any command with the argument of {@code zabra server}. */
+    /** Whether the process runs only a ZooKeeper server, or has the argument {@code server}. */
     private static boolean seemsServer(OwnerProcess process) {
         return process.isZooKeeper()
                 ? process.isZooKeeperAlone()

@@ -10,7 +10,7 @@ import java.time.Instant;
 import javax.security.auth.x500.X500Principal;
 import zabra.tools.library.LibraryLoader;
 
-/** Writes certificates and keys. The class that does so is not on the class path. Thread-safe. */
+/** Writes certificates and keys. The implementation has its own class loader. Thread-safe. */
 public interface Encoder {
     String SIGNATURE = "SHA256withECDSA";
 

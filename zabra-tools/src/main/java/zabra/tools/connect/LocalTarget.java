@@ -155,15 +155,12 @@ public final class LocalTarget {
                 failure.getCause());
     }
 
-    /**
-     * Tells the server the flags of its next start. It ignores a failure, because the server then
-     * reports restart-unknown.
-     */
+    /** Tells the server the flags of its next start. Ignores a failure. */
     public void noteFlags(NextFlags flags) {
         try (LocalRoute route = new LocalRoute(this, Call.LOOK_MILLIS)) {
             var _ = route.call(Operations.NOTE_FLAGS.with(flags));
         } catch (AdminException e) {
-            // The status stays unknown, and says what to do.
+            // The server then reports restart-unknown, which says what to do.
         }
     }
 

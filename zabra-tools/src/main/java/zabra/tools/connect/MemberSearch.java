@@ -60,7 +60,7 @@ final class MemberSearch {
     /** The members from which a relay has got no answer. */
     private final Set<Long> unanswered = ConcurrentHashMap.newKeySet();
 
-    /** The members that a relay has asked in vain. A session does not tell why. */
+    /** The members that a relay has asked in vain. */
     private final Set<Long> unreached = ConcurrentHashMap.newKeySet();
 
     MemberSearch(

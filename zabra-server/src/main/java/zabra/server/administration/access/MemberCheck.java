@@ -117,7 +117,7 @@ final class MemberCheck {
                 LOG.error(
                         "Server {} serves clients, but does not confirm that it applies the access"
                                 + " rules: {}. If it is ZooKeeper, its clients get"
-                                + " around the rules. Update it or stop it. See docs/access.md",
+                                + " around the rules. Migrate it or stop it. See docs/access.md",
                         link.sid(),
                         Printable.line(String.valueOf(e.getMessage())));
             }

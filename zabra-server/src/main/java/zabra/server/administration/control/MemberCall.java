@@ -10,8 +10,8 @@ import zabra.json.JsonRecords;
 import zabra.protocol.Id;
 
 /**
- * The JSON with which a member passes on a user's call. Only the service {@link #REPORTS} needs all
- * fields.
+ * The JSON with which a member passes on a user's call. The services other than {@link #REPORTS}
+ * ignore some fields.
  *
  * @param session in hexadecimal
  */
