@@ -50,6 +50,7 @@ final class LostDataScenariosTest {
         THE_NEWEST_SNAPSHOT_WINS_ON_A_SLOW_DISK(3, Run::awaitTheNewestSnapshot),
         ALL_VOTERS_LOSE_THEIR_LOGS(3, Run::goOnFromSnapshots),
         TWO_OF_THREE_BEGIN(3, Run::beginWithoutTheThird),
+        A_VOTER_COPIES_AN_EMPTY_TREE_TWICE(2, Run::interruptTheCopyOfAnEmptyTree),
         WITH_AGREED_TWO_OF_THREE_WAIT(3, Run::waitWithAgreed),
         A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE(3, Run::keepTheOldData);
 
@@ -284,6 +285,29 @@ final class LostDataScenariosTest {
             write("/a");
             ensemble.start(all.get(2));
             assertAllHave("/a");
+        }
+
+        /** The first voter has an epoch and no transaction, and fails after it has sent that. */
+        void interruptTheCopyOfAnEmptyTree() {
+            Machine first = all.getFirst();
+            Machine empty = all.getLast();
+            ensemble.judgingNothing().delay(first, QuorumMessage.UpToDate.class);
+            ensemble.await(
+                    "an epoch", () -> !ensemble.sent(QuorumMessage.UpToDate.class).isEmpty());
+            ensemble.killAll();
+            ensemble.release();
+            empty.replaceDisk();
+
+            ensemble.delay(empty, QuorumMessage.NewLeader.class);
+            ensemble.start(first, empty);
+            ensemble.await(
+                    "a request for the state",
+                    () -> ensemble.sent(QuorumMessage.AckEpoch.class).getLast().lastZxid() < 0);
+            ensemble.run(500);
+            first.kill();
+            ensemble.breakDelayedLink(empty);
+            ensemble.start(first);
+            write("/a");
         }
 
         void waitWithAgreed() {

@@ -292,7 +292,9 @@ final class JoiningLeader implements Phase {
         }
         // This promise does not count, so the exact end of the log does not matter.
         long last = history.lastLogged();
-        promised(needsState ? Math.min(0, last) : last, AckEpoch.ALREADY_ACCEPTED);
+        // Only for -1 does a leader without transactions send its state.
+        long asksForState = last > 0 ? 0 : -1;
+        promised(needsState ? asksForState : last, AckEpoch.ALREADY_ACCEPTED);
     }
 
     /** The accepted epoch is on disk. ACKEPOCH also carries the end of the history. */
