@@ -45,7 +45,7 @@ final class ShellEncodingTest {
     void inputAndOutputHaveOneEncodingAndNothingIsReplacedSilently() throws Exception {
         try (ZabraServer running = TestServer.start(data, "preAllocSize=1024")) {
             String server = "127.0.0.1:" + running.clientPort();
-            assertThat(shell(server, "US-ASCII", UTF_8, "create /euro 5€\nget /euro\n").out())
+            assertThat(shell(server, "US-ASCII", UTF_8, "\uFEFFcreate /euro 5€\nget /euro\n").out())
                     .contains("5€");
 
             Run latin =

@@ -94,7 +94,8 @@ public final class EditedLines implements Closeable {
         }
     }
 
-    private static String withoutMark(String text) {
+    /** The text without a byte order mark at its start. */
+    public static String withoutMark(String text) {
         return text.replaceFirst("^\uFEFF", "");
     }
 

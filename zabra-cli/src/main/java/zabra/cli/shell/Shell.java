@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.TextEncoding;
 import zabra.client.ClientException;
+import zabra.json.EditedLines;
 
 /** Runs commands, one after the other, and remembers them. */
 final class Shell {
@@ -67,7 +68,7 @@ final class Shell {
         String line;
         while (!over && (line = raw.readLine()) != null) {
             String place = "line " + raw.getLineNumber() + " of the input";
-            run(encoding.decode(line.getBytes(ISO_8859_1), place));
+            run(EditedLines.withoutMark(encoding.decode(line.getBytes(ISO_8859_1), place)));
         }
         return exitCode;
     }
