@@ -3,7 +3,9 @@ package zabra.tools.s3.sdk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.HttpRetryException;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +29,7 @@ import zabra.storage.FailureText;
  * @param region the one in the signature
  * @param secrets of the request, since a server may repeat them
  */
-record Failures(String where, String region, Supplier<List<String>> secrets) {
+record Failures(Transport where, String region, Supplier<List<String>> secrets) {
     private static final int REASON_LENGTH_MAX = 500;
     private static final int CAUSES_MAX = 20;
     private static final Pattern REGION = Pattern.compile("<Region>([\\w-]{1,40})</Region>");
@@ -36,6 +38,10 @@ record Failures(String where, String region, Supplier<List<String>> secrets) {
     private static final String SIZE_ADVICE =
             ". The store or a proxy may limit the size of a request. A backup uploads objects of"
                     + " about 8 MiB, so allow 16 MiB";
+
+    private static final String PROXY_ADVICE =
+            ". The proxy takes no connection. Check HTTPS_PROXY and HTTP_PROXY, or add the host to"
+                    + " NO_PROXY";
 
     /** Java's words for a connection that the server closes during an upload. */
     private static final Pattern CUT_UPLOAD =
@@ -108,7 +114,13 @@ record Failures(String where, String region, Supplier<List<String>> secrets) {
         if (CUT_UPLOAD.matcher(String.valueOf(reason)).find()) {
             return where + ": the connection was closed during an upload" + SIZE_ADVICE;
         }
-        return where + ": " + printable(String.valueOf(reason));
+        boolean unconnected =
+                cause(failure, ConnectException.class).isPresent()
+                        || cause(failure, UnknownHostException.class).isPresent();
+        return where
+                + ": "
+                + printable(String.valueOf(reason))
+                + (unconnected && where.proxy().isPresent() ? PROXY_ADVICE : "");
     }
 
     private String printable(String reason) {

@@ -174,7 +174,7 @@ final class Keys implements AwsCredentialsProvider {
                                         .build())
                         .refreshRequest(this::webRequest)
                         .build();
-        Failures failures = new Failures(sts.toString(), "", () -> List.of(webToken));
+        Failures failures = new Failures(sts, "", () -> List.of(webToken));
         String hint = variables.get("AWS_ROLE_ARN").isEmpty() ? ". AWS_ROLE_ARN is not set" : "";
         return () ->
                 ask("the role of the web identity", role, failure -> failures.text(failure) + hint);

@@ -51,7 +51,7 @@ final class SdkBucket implements Bucket {
         this.route = route;
         this.keys = keys;
         this.retries = retries;
-        failures = new Failures(route.transport().toString(), route.region(), keys::secrets);
+        failures = new Failures(route.transport(), route.region(), keys::secrets);
         Optional<String> kmsKey =
                 variables.matching("\\p{Graph}+", "the ID or ARN of a key", "ZABRA_S3_SSE_KMS_KEY");
         Optional<String> method =

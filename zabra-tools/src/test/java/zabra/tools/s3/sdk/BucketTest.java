@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.fixtures.OwnPorts;
 import zabra.tools.backup.ObjectStore;
 import zabra.tools.s3.Bucket;
 import zabra.tools.s3.sdk.FakeS3.Reply;
@@ -236,6 +237,15 @@ final class BucketTest extends WithFakeS3 {
         environment.put("AWS_DEFAULT_REGION", "eu-west-1");
         assertThatThrownBy(() -> open().put("k", BYTES)).isInstanceOf(IOException.class);
         assertThat(s3.seen).hasSize(1);
+    }
+
+    @Test
+    void aStoppedProxyIsNamedWithItsVariables() throws IOException {
+        environment.put("AWS_ENDPOINT_URL", "http://store.test");
+        environment.put("HTTP_PROXY", "http://127.0.0.1:" + OwnPorts.next());
+        Bucket bucket = open();
+        assertThatThrownBy(() -> bucket.put("k", BYTES))
+                .hasMessageContainingAll("through the proxy", "HTTP_PROXY", "NO_PROXY");
     }
 
     /** It sends no request. */
