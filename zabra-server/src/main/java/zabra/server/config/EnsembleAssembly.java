@@ -385,7 +385,14 @@ final class EnsembleAssembly {
                                     + said
                                     + " ("
                                     + servers.origin(self.sid()).origin()
-                                    + "); remove one of them"));
+                                    + "); "
+                                    + (said.port() == port
+                                            ? "end that server line with ;"
+                                                    + host
+                                                    + ":"
+                                                    + port
+                                                    + ", because of clientPortAddress"
+                                            : "remove one of them")));
         }
     }
 }

@@ -240,6 +240,15 @@ class EnsembleAssemblyTest {
     }
 
     @Test
+    void aServersLineMustNameTheClientPortAddress() {
+        assertThat(reading("clientPort=2181", "clientPortAddress=127.0.0.1").problems())
+                .singleElement()
+                .asString()
+                .endsWith(
+                        "end that server line with ;127.0.0.1:2181, because of clientPortAddress");
+    }
+
+    @Test
     void aServersLineMayNarrowWhatTheClientPortOpens() {
         List<String> servers =
                 List.of("server.1=a:2888:3888;127.0.0.1:2181", THREE.get(1), THREE.get(3));
