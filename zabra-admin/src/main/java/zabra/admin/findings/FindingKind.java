@@ -690,8 +690,8 @@ public enum FindingKind {
             Severity.WARNING,
             StopRule.NONE,
             "some metrics, log messages and files of ZooKeeper do not exist",
-            "Compare your alerts with docs/divergence.md#what-monitors-notice, which says what to"
-                    + " use."),
+            "If you collect logs or have alerts, do what docs/divergence.md#what-monitors-notice"
+                    + " says."),
     CONFIG_FLAG(
             "config-flag",
             Scope.CHECK,

@@ -39,7 +39,8 @@ import zabra.tools.data.BackupTool;
             "",
             "Run it with the server's zoo.cfg before you stop that server, and with --wait after"
                 + " the start. It also finds what blocks a move from ZooKeeper to Zabra, or back."
-                + " After a migration, it prints only problems; --json has everything.",
+                + " If the servers run and nothing blocks, it prints only what needs an action;"
+                + " --json has everything.",
             "",
             "It changes nothing. It checks a zoo.cfg with the files and servers that it names, or a"
                     + " data directory, a backup, or running servers. The servers may be running."

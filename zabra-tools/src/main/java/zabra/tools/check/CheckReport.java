@@ -3,6 +3,7 @@ package zabra.tools.check;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,10 @@ import zabra.json.JsonObject;
 /** Collects findings in order, and prints them as text or JSON. Not thread-safe. */
 public final class CheckReport {
     private final List<Finding> all;
+
+    /** The warnings that need no action. See {@link #note}. */
+    private final Set<Finding> notes;
+
     private final String subject;
     private final Set<String> accepted;
     private boolean quiet;
@@ -30,10 +35,12 @@ public final class CheckReport {
      * @param accepted ids of unknown findings that count as warnings
      */
     CheckReport(Set<String> accepted) {
-        this(new ArrayList<>(), "", accepted);
+        this(new ArrayList<>(), new HashSet<>(), "", accepted);
     }
 
-    private CheckReport(List<Finding> all, String subject, Set<String> accepted) {
+    private CheckReport(
+            List<Finding> all, Set<Finding> notes, String subject, Set<String> accepted) {
+        this.notes = notes;
         this.accepted = accepted;
         this.all = all;
         this.subject = subject;
@@ -41,12 +48,18 @@ public final class CheckReport {
 
     /** A view of this report that adds findings about one file, directory or server. */
     CheckReport about(Object what) {
-        return new CheckReport(all, what.toString(), accepted);
+        return new CheckReport(all, notes, what.toString(), accepted);
     }
 
     void add(Finding finding) {
         boolean checked = finding.severity() == Severity.UNKNOWN && accepted.contains(finding.id());
         all.add((checked ? finding.as(Severity.WARNING) : finding).about(subject));
+    }
+
+    /** Adds a warning that needs no action. The text omits it if the migration can go on. */
+    void note(Finding finding) {
+        add(finding);
+        notes.add(all.getLast());
     }
 
     /** The ids that the user has given to {@code --accept}. */
@@ -91,15 +104,27 @@ public final class CheckReport {
     }
 
     private boolean isPrinted(Finding finding) {
-        boolean ofMigration =
-                FindingKind.of(finding.id())
-                        .filter(kind -> kind.scope() == FindingKind.Scope.MIGRATION)
-                        .isPresent();
-        return !quiet || (finding.severity() != Severity.OK && !ofMigration);
+        if (quiet) {
+            return finding.severity() != Severity.OK && !isOfMigration(finding);
+        }
+        return !has(FindingKind.MIGRATION_NEXT) || needsAction(finding);
+    }
+
+    private static boolean isOfMigration(Finding finding) {
+        return FindingKind.of(finding.id())
+                .filter(kind -> kind.scope() == FindingKind.Scope.MIGRATION)
+                .isPresent();
+    }
+
+    private boolean needsAction(Finding finding) {
+        return finding.severity() == Severity.OK
+                ? finding.is(FindingKind.ENSEMBLE_PLAN) || finding.is(FindingKind.MIGRATION_NEXT)
+                : !notes.contains(finding);
     }
 
     void addAll(CheckReport others) {
         all.addAll(others.all);
+        notes.addAll(others.notes);
     }
 
     /** Whether no finding is blocking or unknown. */

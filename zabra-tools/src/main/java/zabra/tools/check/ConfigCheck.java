@@ -157,7 +157,7 @@ final class ConfigCheck {
     private void environmentFiles() {
         for (String name : List.of("environment", "zookeeper-env.sh", "java.env")) {
             if (Files.isRegularFile(file.resolveSibling(name))) {
-                report.add(
+                report.note(
                         FindingKind.CONFIG_ENVIRONMENT.found(
                                 "zkServer.sh and the service read "
                                         + file.resolveSibling(name)

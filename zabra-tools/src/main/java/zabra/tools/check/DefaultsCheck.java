@@ -12,9 +12,14 @@ record DefaultsCheck(LoadedConfig loaded, CheckReport report) {
      * @param versions of the ZooKeeper servers that have answered
      */
     static void check(LoadedConfig loaded, List<String> versions, CheckReport report) {
-        if (versions.isEmpty() || !versions.stream().allMatch(one -> one.matches("3\\.\\d\\..*"))) {
+        if (versions.isEmpty() || !versions.stream().allMatch(DefaultsCheck::hasOldDefaults)) {
             new DefaultsCheck(loaded, report).check();
         }
+    }
+
+    /** Whether that version of ZooKeeper is older than 3.10. */
+    static boolean hasOldDefaults(String version) {
+        return version.matches("3\\.\\d\\..*");
     }
 
     private void check() {
@@ -39,7 +44,7 @@ record DefaultsCheck(LoadedConfig loaded, CheckReport report) {
 
     private void changedDefault(String key, String difference, String change) {
         if (loaded.applied().stream().noneMatch(setting -> setting.key().equals(key))) {
-            report.add(
+            report.note(
                     FindingKind.CONFIG_DEFAULT.found(key + " is not set. " + difference, change));
         }
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.peer.durable.RecoveredState;
@@ -195,10 +196,17 @@ final class DirectoryCheck {
     }
 
     private void reportOccupant() {
-        occupant.ifPresent(server ->
-                report.add(
-                        FindingKind.DATA_IN_USE.found(
-                                server + " uses this directory now.", adviceFor(server))));
+        occupant.ifPresent(server -> {
+            Finding inUse =
+                    FindingKind.DATA_IN_USE.found(
+                            server + " uses this directory now.", adviceFor(server));
+            // A program with ZooKeeper inside needs other steps than a server of its own.
+            if (server.isZooKeeper() && !server.isZooKeeperAlone()) {
+                report.add(inUse);
+            } else {
+                report.note(inUse);
+            }
+        });
     }
 
     private static String adviceFor(OwnerProcess server) {

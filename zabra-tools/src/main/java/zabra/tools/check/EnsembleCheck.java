@@ -232,16 +232,19 @@ final class EnsembleCheck {
         }
         // The facts have the digest mismatches and the clock.
         if (!probe.refused().isEmpty() && !probe.hasFacts()) {
-            own.add(
-                    FindingKind.SERVER_WORDS.found(
-                            "The server does not allow the words "
-                                    + String.join(", ", probe.refused())
-                                    + ". The check sees digest mismatches only with mntr, and wrong"
-                                    + " clocks only with cons.",
-                            probe.runsZabra()
-                                    ? "Add the words to 4lw.commands.whitelist, and run zabra"
-                                            + " reload."
-                                    : FindingKind.SERVER_WORDS.advice()));
+            String text =
+                    "The server does not allow the words "
+                            + String.join(", ", probe.refused())
+                            + ". The check sees digest mismatches only with mntr, and wrong"
+                            + " clocks only with cons.";
+            if (probe.runsZabra()) {
+                own.add(
+                        FindingKind.SERVER_WORDS.found(
+                                text,
+                                "Add the words to 4lw.commands.whitelist, and run zabra reload."));
+            } else {
+                own.note(FindingKind.SERVER_WORDS.found(text));
+            }
         }
 
         long ahead = probe.clockAheadMillis().orElse(0);

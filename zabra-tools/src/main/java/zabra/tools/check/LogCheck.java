@@ -35,7 +35,7 @@ record LogCheck(Path config, ServerLog log, Map<String, String> environment, Che
         } else {
             ownFiles(logs.stream().filter(file -> !isOutput(file)).toList());
             if (!log.hasConsoleLevel()) {
-                report.add(
+                report.note(
                         FindingKind.MONITOR_OUTPUT.found(
                                 "Zabra logs to "
                                         + ours()
@@ -107,11 +107,11 @@ record LogCheck(Path config, ServerLog log, Map<String, String> environment, Che
         Path ours = log.directory().toAbsolutePath().normalize();
         String change = "Zabra's zkServer.sh writes its logs into " + ours;
         if (outputs.isEmpty() && !environment.containsKey("ZOO_LOG_DIR")) {
-            report.add(
+            report.note(
                     FindingKind.MONITOR_LOG_DIRECTORY.found(
                             change + ", and not into ZooKeeper's installation."));
         } else if (!outputs.isEmpty() && !isSame(outputs.getFirst().getParent(), ours)) {
-            report.add(
+            report.note(
                     FindingKind.MONITOR_LOG_DIRECTORY.found(
                             change + ". Nothing would write " + outputs.getFirst() + " any more.",
                             "To keep that file, set ZOO_LOG_DIR="

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.server.config.LoadedConfig;
 import zabra.server.data.OwnerProcess;
@@ -32,26 +33,28 @@ record MonitorCheck(Map<String, String> environment, CheckReport report) {
                 .collect(Collectors.joining(" "));
     }
 
-    void check(LoadedConfig loaded, Optional<OwnerProcess> zooKeeper) {
+    /**
+     * @param versions of the ZooKeeper servers that have answered
+     */
+    void check(LoadedConfig loaded, Optional<OwnerProcess> zooKeeper, List<String> versions) {
         // The drop-in image opens the admin server with this variable.
         if (hidesAdminServer(loaded) && !environment.containsKey("ZABRA_DEFAULT_ADMIN_ADDRESS")) {
-            report.add(
+            Finding hidden =
                     FindingKind.MONITOR_ADMIN_SERVER.found(
                             "Up to ZooKeeper 3.9, the admin server answers the whole network. That"
-                                    + " of Zabra answers only this machine."));
+                                    + " of Zabra answers only this machine.");
+            if (versions.stream().anyMatch(DefaultsCheck::hasOldDefaults)) {
+                report.add(hidden);
+            } else {
+                report.note(hidden);
+            }
         }
         zooKeeper.ifPresent(this::flags);
         report.add(
                 FindingKind.MONITOR_DIFFERENCES.found(
-                        "Zabra lacks the metrics of ZooKeeper's queues and caches, and words many"
-                                + " log messages differently. Its followers keep the quorum port"
-                                + " open, and it writes no heap dump."));
-    }
-
-    /**
-     * @param versions of the ZooKeeper servers that have answered
-     */
-    void checkVersions(List<String> versions) {
+                        "Zabra has other log files, words many log messages differently, and lacks"
+                            + " the metrics of ZooKeeper's queues and caches. Its followers keep"
+                            + " the quorum port open, and it writes no heap dump."));
         if (versions.stream().anyMatch(one -> one.startsWith("3.5."))) {
             report.add(
                     FindingKind.MONITOR_DIFFERENCES.found(

@@ -116,8 +116,6 @@ public final class Preflight {
             CheckReport ofMonitors = report.about("your monitors");
             new LogCheck(file, log, System.getenv(), ofMonitors)
                     .check(replaced.map(OwnerProcess::writtenFiles).orElse(List.of()));
-            MonitorCheck monitors = new MonitorCheck(System.getenv(), ofMonitors);
-            monitors.check(loaded.get(), replaced);
             new DirectoryCheck(dirs, Optional.of(config), occupant, report).check();
             EnsembleCheck servers =
                     new EnsembleCheck(
@@ -144,7 +142,8 @@ public final class Preflight {
             if (JoinSettings.rule(config) == JoinRule.LISTED_NUMBERS) {
                 servers.warnOfUnlistedLearners(report.about("the ensemble"));
             }
-            monitors.checkVersions(servers.zooKeeperVersions());
+            new MonitorCheck(System.getenv(), ofMonitors)
+                    .check(loaded.get(), replaced, servers.zooKeeperVersions());
             DefaultsCheck.check(loaded.get(), servers.zooKeeperVersions(), report.about(file));
             servers.progress(report);
             // If the servers do not answer, the data directory shows what has run here.

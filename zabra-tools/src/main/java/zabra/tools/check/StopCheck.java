@@ -140,7 +140,9 @@ record StopCheck(
                                     + found.text(),
                             found.remedy());
         }
-        if (!decisive) {
+        if (!decisive && found.is(FindingKind.SERVER_DETAILS_UNKNOWN)) {
+            under.note(found.saying(found.text(), "").as(Severity.WARNING));
+        } else if (!decisive) {
             // A changed file is the reason for the restart, and an excused finding needs no advice.
             boolean advises =
                     !found.is(FindingKind.RESTART_DIFFERS) && found.severity() != Severity.UNKNOWN;

@@ -17,10 +17,8 @@ final class CheckReportTest {
             report.about(server).add(FindingKind.SERVER_GOOD.fine("It serves."));
             report.about(server).add(FindingKind.SERVER_WORDS.found("It refuses mntr.", "Add it."));
         }
-        StringWriter text = new StringWriter();
-        report.print(new PrintWriter(text, true));
 
-        assertThat(text.toString().lines().map(String::strip))
+        assertThat(text(report).lines().map(String::strip))
                 .containsExactly(
                         "server 1",
                         "ok        It serves.",
@@ -34,15 +32,34 @@ final class CheckReportTest {
     }
 
     @Test
+    void aMigrationThatCanGoOnShowsOnlyWhatNeedsAnAction() {
+        CheckReport report = new CheckReport();
+        report.about("server 1").add(FindingKind.SERVER_GOOD.fine("It serves."));
+        report.about("server 1").note(FindingKind.SERVER_WORDS.found("It refuses mntr."));
+        report.about("server 1").add(FindingKind.SERVER_CLOCK.found("Its clock is wrong."));
+        assertThat(text(report)).contains("It serves.", "It refuses mntr.");
+
+        report.about("the migration").add(FindingKind.MIGRATION_NEXT.fine("Migrate server 1."));
+        assertThat(text(report))
+                .contains("Its clock is wrong.", "Migrate server 1.")
+                .doesNotContain("It serves.", "It refuses mntr.");
+        assertThat(report.json()).contains("It serves.", "It refuses mntr.");
+    }
+
+    private static String text(CheckReport report) {
+        StringWriter text = new StringWriter();
+        report.print(new PrintWriter(text, true));
+        return text.toString();
+    }
+
+    @Test
     void theNextStepOfAMigrationComesLast() {
         CheckReport report = new CheckReport();
         report.about("server 1").add(FindingKind.SERVER_WORDS.found("It refuses mntr."));
         report.about("server 2").add(FindingKind.SERVER_WORDS.found("It refuses mntr."));
         report.about("the migration")
                 .add(FindingKind.MIGRATION_NEXT.fine("Migrate server 1 next."));
-        StringWriter text = new StringWriter();
-        report.print(new PrintWriter(text, true));
 
-        assertThat(text.toString()).endsWith("Migrate server 1 next.\nNo blocking problems.\n");
+        assertThat(text(report)).endsWith("Migrate server 1 next.\nNo blocking problems.\n");
     }
 }

@@ -89,10 +89,12 @@ class EnsembleCheckTest {
     @Test
     void aHealthyEnsembleIsReplacedFollowersFirst() throws IOException {
         assertThat(check()).isZero();
-        assertThat(out.toString())
+        assertThat(json)
                 .contains("ZooKeeper 3.9.5, leader, myid 2.")
-                .contains("does not allow the words mntr", "You need not restart the server")
-                .contains("first server 1, server 3, and last server 2, which leads now");
+                .contains("does not allow the words mntr", "You need not restart the server");
+        assertThat(out.toString())
+                .contains("first server 1, server 3, and last server 2, which leads now")
+                .doesNotContain("warning");
     }
 
     /** With observerMasterPort, an observer needs a follower that runs ZooKeeper. */

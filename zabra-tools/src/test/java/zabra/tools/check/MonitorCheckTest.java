@@ -27,8 +27,8 @@ final class MonitorCheckTest {
         MonitorCheck check = new MonitorCheck(environment, report);
         check.check(
                 ConfigReader.ofThisProcess().read(file, List.of()),
-                Optional.of(new OwnerProcess(1, List.of(arguments))));
-        check.checkVersions(List.of(version));
+                Optional.of(new OwnerProcess(1, List.of(arguments))),
+                List.of(version));
         assertThat(report.passed()).isTrue();
         return report.json();
     }

@@ -101,7 +101,11 @@ final class MigrationPageTest {
                                 .contains(
                                         "Zabra runs on "
                                                 + (next == ZABRA ? 1 : 2)
-                                                + " of 3 servers.");
+                                                + " of 3 servers.")
+                                .doesNotContain(
+                                        "needs no change",
+                                        "uses this directory",
+                                        "could not be seen");
                         member.adopt(next, pid(member, next));
                     } else {
                         member.stop();
@@ -222,14 +226,13 @@ final class MigrationPageTest {
         assertThat(shell.type(place, commands.get("copy").replace("2191", trial)))
                 .contains("\nhello\n");
         assertThat(shell.type(place, commands.get("single")))
-                .contains("ZooKeeper 3.10.0, standalone")
+                .contains("The server runs ZooKeeper.")
                 .endsWith("No blocking problems.\n");
         assertThat(shell.type(place, "zabra check --json zoo.cfg"))
                 .contains("Zabra, standalone.", "so the migration is done.");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");
-        assertThat(shell.type(place, commands.get("back")))
-                .contains("ZooKeeper 3.10.0, standalone");
+        assertThat(shell.type(place, commands.get("back"))).contains("The server runs ZooKeeper.");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");
         shell.type(place, "zkServer.sh stop ./zoo.cfg");
