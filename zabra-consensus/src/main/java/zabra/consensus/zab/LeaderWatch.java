@@ -130,10 +130,12 @@ final class LeaderWatch {
 
     /**
      * Whether the link has carried nothing for long, although the leader answers on the election
-     * connection. Reads go on meanwhile, so no client would leave this server for its writes.
+     * connection. If it sends leases, reads go on, so no client would leave this server for its
+     * writes. If it has given up, the voters without data wait while this server follows it.
      */
     boolean isLinkDead() {
-        return isLinkDelayed()
+        boolean hasGivenUp = failover.isOn() && reports.includeLeader(reportMillis());
+        return (isLinkDelayed() || hasGivenUp)
                 && pace.running() - heardAt >= member.options().timing().stallMillis();
     }
 

@@ -33,6 +33,11 @@ final class LossReports {
         }
     }
 
+    /** Whether the leader itself has a report of this age at most, and so no longer leads. */
+    boolean includeLeader(long ageMillis) {
+        return reports.getOrDefault(leader, Long.MIN_VALUE) >= member.now() - ageMillis;
+    }
+
     /** Whether this server and the voters with a report of this age at most are a quorum. */
     boolean areQuorum(long ageMillis) {
         reports.values().removeIf(at -> at < member.now() - ageMillis);

@@ -73,6 +73,21 @@ final class SilentLeaderTest {
         assertThat(millisOnADelayedLink(1_000, _ -> {})).isEqualTo(10_000);
     }
 
+    /** No quorum agrees that the leader is gone. Only the leader says so. */
+    @Test
+    void aDeadLinkToALeaderThatHasGivenUpEndsBeforeAHighSyncLimit() {
+        ZabOptions.Timing patient = new ZabOptions.Timing(1_000, 30, 30, 200, TIMEOUT);
+        Recorder observer =
+                new Recorder(4, new ZabState(z(1, 2), z(1, 2), 1, 1), Recorder.withTiming(patient));
+        observer.serve(new Heartbeats(HEARTBEAT));
+        long start = observer.now();
+        while (observer.zab.role() == Role.OBSERVING) {
+            observer.vote(3, PeerState.LOOKING, 3, 2);
+            observer.passStepwise(HEARTBEAT);
+        }
+        assertThat(observer.now() - start).isEqualTo(10_000);
+    }
+
     @Test
     void aShortTickStillGivesADeadLinkFourSeconds() {
         assertThat(millisOnADelayedLink(200, _ -> {})).isEqualTo(4_000);
