@@ -18,7 +18,8 @@ import zabra.simulator.world.World;
  * A session whose client gets no answer ends after two timeouts and a few ticks in which the quorum
  * works, whatever else recurs. That time begins again with each election and each move. It also
  * begins again when a server takes a request of the session, because a limit can delay a request
- * until its client has left.
+ * until its client has left. And it begins again when the client's last server goes on after a
+ * pause, because that server only then reports the client's last sign of life.
  *
  * <p>The quorum works while it confirms a healthy leader, and that leader has room to propose. The
  * first tick after a fault does not count, because a leader that stood still skips it.
@@ -43,6 +44,9 @@ public final class UnansweredSessionsEnd implements Check {
 
         /** How many requests of the session the running servers had taken at the last count. */
         long requestsTaken;
+
+        /** Whether the server of the last connection has been healthy since the last use. */
+        boolean isReported;
 
         long workedMillis;
     }
@@ -104,6 +108,7 @@ public final class UnansweredSessionsEnd implements Check {
         Life life = connection.session() == null ? null : lives.get(connection.session().id());
         if (life != null) {
             life.last = connection;
+            life.isReported = false;
             life.timeoutMillis = Math.max(life.timeoutMillis, connection.timeoutMillis());
             life.workedMillis = 0;
         }
@@ -176,9 +181,17 @@ public final class UnansweredSessionsEnd implements Check {
         return !world.network().wasCut(server.name(), leader.name(), LOOK_MILLIS * 1_000);
     }
 
+    private boolean isHealthy(String server) {
+        return machines.stream().anyMatch(each -> each.name().equals(server) && each.isHealthy());
+    }
+
     private void count(long id, Life life, Machine leader, int tickMillis) {
         if (life.last == null || !life.last.isClosed()) {
             return;
+        }
+        if (!life.isReported && isHealthy(life.last.server())) {
+            life.isReported = true;
+            life.workedMillis = life.workedMillis <= life.timeoutMillis ? 0 : life.workedMillis;
         }
         long taken = machines.stream().mapToLong(machine -> machine.requestsTaken(id)).sum();
         life.workedMillis = taken > life.requestsTaken ? 0 : life.workedMillis + LOOK_MILLIS;
