@@ -138,6 +138,28 @@ class LoginTest {
     }
 
     @Test
+    void aReloadDuringTheLoginDoesNotShortenTheTimeoutThatTheClientWasTold() {
+        PeerOptions before = requiring("sasl");
+        PeerHarness strict = new PeerHarness(before);
+        PeerHarness.Client next = returning(strict, loggedIn(strict));
+        strict.peer.change(
+                new PeerOptions(
+                        before.replica(),
+                        before.requests(),
+                        before.admission().withSessionTimeouts(4_000, 8_000),
+                        before.throttle(),
+                        before.memory(),
+                        before.extensions()),
+                1 << 20);
+
+        logIn(next);
+        strict.sync();
+        assertThat(next.connection.isSessionless()).isFalse();
+        assertThat(strict.peer.replica().sessions().tracker().get(next.sessionId).timeoutMillis())
+                .isEqualTo(30_000);
+    }
+
+    @Test
     void aSessionThatEndsDuringTheLoginIsReportedAtTheNextConnect() {
         PeerHarness strict = new PeerHarness(requiring("sasl"));
         PeerHarness.Client owner = loggedIn(strict);

@@ -117,7 +117,7 @@ public final class ConnectionContext {
         return returned.get();
     }
 
-    void open(ClientHandle connection, ConnectRequest request, OpenStep step) {
+    void open(ClientHandle connection, ConnectRequest request, int timeoutMillis, OpenStep step) {
         if (request.sessionId() != 0 && step != OpenStep.AFTER_LOGIN) {
             returned.incrementAndGet();
         }
@@ -125,7 +125,7 @@ public final class ConnectionContext {
                 new ReplicaMessage.OpenSession(
                         connection,
                         request.lastZxidSeen(),
-                        clampTimeout(request.timeoutMillis()),
+                        timeoutMillis,
                         request.sessionId(),
                         request.password(),
                         request.hasReadOnly(),

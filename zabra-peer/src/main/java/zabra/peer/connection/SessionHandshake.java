@@ -32,6 +32,11 @@ final class SessionHandshake {
     /** The monotonic time at which that request came. */
     private long returnedMillis;
 
+    /**
+     * The timeout under the limits of that moment. A reload during the login must not change it.
+     */
+    private int timeoutMillis;
+
     private boolean newSession;
 
     SessionHandshake(ClientConnection connection, ConnectionContext context, Transport transport) {
@@ -75,6 +80,8 @@ final class SessionHandshake {
         }
         returning = request.sessionId() != 0 && !mayResume() ? request : null;
         returnedMillis = context.clock.monotonicMillis();
+        timeoutMillis = context.clampTimeout(request.timeoutMillis());
+        connection.sender.setSessionTimeout(timeoutMillis);
         open(request, returning == null ? OpenStep.WHOLE : OpenStep.BEFORE_LOGIN);
     }
 
@@ -103,8 +110,7 @@ final class SessionHandshake {
         }
         // A client trusts its session for two thirds of the timeout after a reply. Only the
         // ConnectRequest has extended this session, so the client must send another one.
-        if (context.clock.monotonicMillis() - returnedMillis
-                > context.clampTimeout(returning.timeoutMillis()) / 4) {
+        if (context.clock.monotonicMillis() - returnedMillis > timeoutMillis / 4) {
             connection.close(CloseReason.LAST_REPLY);
             return false;
         }
@@ -115,9 +121,8 @@ final class SessionHandshake {
         connection.moveTo(ConnectionState.OPENING);
         connection.waits.begin(WaitReason.SESSION);
         connection.flow().pause();
-        connection.sender.setSessionTimeout(context.clampTimeout(request.timeoutMillis()));
         if (request.sessionId() != 0) {
-            context.open(connection.handle, request, step);
+            context.open(connection.handle, request, timeoutMillis, step);
         } else if (connection.isLocal()) {
             // The console and the local user must be able to remove a limit during a storm of
             // sessions.
@@ -131,7 +136,7 @@ final class SessionHandshake {
 
     private void create(ConnectRequest request) {
         connection.load.newSession();
-        context.open(connection.handle, request, OpenStep.WHOLE);
+        context.open(connection.handle, request, timeoutMillis, OpenStep.WHOLE);
     }
 
     /** The replica has done the step. */

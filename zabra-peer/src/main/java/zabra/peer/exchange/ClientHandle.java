@@ -68,6 +68,7 @@ public final class ClientHandle implements Watcher {
     private boolean moveRecorded;
     private SessionTracker.Session sessionBeforeLogin;
     private int movesBeforeLogin;
+    private int timeoutBeforeLoginMillis;
     private boolean readOnlyBeforeLogin;
     private volatile long ownerSince;
     private volatile boolean local;
@@ -153,7 +154,9 @@ public final class ClientHandle implements Watcher {
     }
 
     /** The client gets its ConnectResponse now, and its session after the login. */
-    public void answeredBeforeLogin(SessionTracker.Session current, boolean readOnly) {
+    public void answeredBeforeLogin(
+            SessionTracker.Session current, int timeoutMillis, boolean readOnly) {
+        timeoutBeforeLoginMillis = timeoutMillis;
         sessionBeforeLogin = current;
         movesBeforeLogin = current.moves();
         readOnlyBeforeLogin = readOnly;
@@ -162,6 +165,11 @@ public final class ClientHandle implements Watcher {
     /** The session of {@link #answeredBeforeLogin}; 0 for none. */
     public long sessionIdBeforeLogin() {
         return sessionBeforeLogin == null ? 0 : sessionBeforeLogin.id();
+    }
+
+    /** The timeout in the ConnectResponse before the login. */
+    public int timeoutBeforeLoginMillis() {
+        return timeoutBeforeLoginMillis;
     }
 
     /** Whether the ConnectResponse before the login has said that the server is read-only. */

@@ -99,7 +99,12 @@ final class Handshakes {
     }
 
     private ReplicaMessage.OpenSession withAllowedTimeout(ReplicaMessage.OpenSession open) {
-        return open.withTimeout(proposer.timeoutMillis(open.sessionId(), open.timeoutMillis()));
+        // After its login, a client counts on the timeout in its ConnectResponse.
+        int askedMillis =
+                open.step() == OpenStep.AFTER_LOGIN
+                        ? open.connection().timeoutBeforeLoginMillis()
+                        : open.timeoutMillis();
+        return open.withTimeout(proposer.timeoutMillis(open.sessionId(), askedMillis));
     }
 
     /** The server has begun to serve. */

@@ -15,8 +15,12 @@ final class OpenLogins {
     private final LongMap<Set<ClientHandle>> bySession = new LongMap<>();
 
     /** The client gets its ConnectResponse now. */
-    void add(ClientHandle connection, SessionTracker.Session session, boolean readOnly) {
-        connection.answeredBeforeLogin(session, readOnly);
+    void add(
+            ClientHandle connection,
+            SessionTracker.Session session,
+            int timeoutMillis,
+            boolean readOnly) {
+        connection.answeredBeforeLogin(session, timeoutMillis, readOnly);
         if (connection.isGone()) {
             return;
         }

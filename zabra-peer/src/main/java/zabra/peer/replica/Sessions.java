@@ -209,7 +209,7 @@ public final class Sessions implements SessionCheck {
      */
     void awaitLogin(ReplicaMessage.OpenSession open, boolean readOnly) {
         extend(open.sessionId());
-        logins.add(open.connection(), find(open.sessionId()), readOnly);
+        logins.add(open.connection(), find(open.sessionId()), open.timeoutMillis(), readOnly);
     }
 
     /** Makes this client the owner of the session, which is added if it is not known. */
