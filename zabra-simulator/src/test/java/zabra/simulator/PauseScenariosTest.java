@@ -181,6 +181,23 @@ final class PauseScenariosTest {
         start(new ScriptedEnsemble(seed, MemberOptions.DEFAULT, false, writer));
     }
 
+    /** The leader has used its one preparation, and cannot store the epoch that would end it. */
+    @Test
+    void aLeaderWhoseDiskBeginsToHangDuringAMoveGivesUpBeforeSyncLimit() {
+        startWithAShortQueue();
+        ensemble.rewrite(message -> {
+            if (message instanceof QuorumMessage.Prepare) {
+                leader.hangDataDisk(60_000_000);
+            }
+            return message;
+        });
+        var _ = leader.moveLeader(ensemble.follower(0).sid());
+        writeFor(4 * ScriptedEnsemble.TICK_MILLIS, other);
+
+        assertThat(ensemble.sent(QuorumMessage.Prepare.class)).isNotEmpty();
+        assertThat(ensemble.machines()).anyMatch(each -> each.isLeading() && !each.equals(leader));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {4_000, 8_000})
     void aLeaderThatHandsOverForItsDiskKeepsItsClients(int millis) {

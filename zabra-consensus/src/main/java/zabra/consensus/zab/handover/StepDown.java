@@ -156,12 +156,16 @@ public final class StepDown {
         long behindMillis = disk.behindFollowerMillis(best == null ? 0 : best.acked());
         boolean hangs = leader.holdsClients() && disk.isHanging(behindMillis);
         boolean full = leader.isLogQueueFull();
+        boolean late = diskGivenUp || (leader.holdsClients() && disk.isLate());
+        // A failed move has used the one preparation, and ends this epoch as soon as the disk
+        // works.
+        boolean cannotWait = diskGivenUp || (late && isMove() && preparation.hasFailed());
         if (full
-                && (diskGivenUp || (leader.holdsClients() && disk.isLate()))
+                && late
                 && voters.areQuorumWithoutLeader(Learner::supportsHandover)
                 && preparation.begin(epoch + 1, false)) {
             diskProblem = disk.describe();
-        } else if (full && diskGivenUp && voters.areQuorumWithoutLeader(Learner::isServing)) {
+        } else if (full && cannotWait && voters.areQuorumWithoutLeader(Learner::isServing)) {
             diskProblem = disk.describe();
             giveUpRole();
         } else if ((behindMillis > limit && keepsQuorumWaiting(Learner::isIntroduced))
