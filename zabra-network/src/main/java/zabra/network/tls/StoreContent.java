@@ -119,6 +119,8 @@ final class StoreContent {
             throw new TlsException(options + ": " + what + " does not exist", e);
         } catch (AccessDeniedException e) {
             throw new TlsException(options + ": " + what + " cannot be read: permission denied", e);
+        } catch (CharacterCodingException e) {
+            throw new TlsException(options + ": " + what + " is neither text nor a key store", e);
         } catch (IOException e) {
             throw new TlsException(options + ": " + what + " cannot be read: " + e.getMessage(), e);
         }

@@ -48,13 +48,18 @@ public final class PemFuzzTest {
         // Some file systems sync a file that is overwritten.
         Files.deleteIfExists(file);
         Files.write(file, pem(input));
-        StoreContent content = StoreContent.read(TestStores.store("store", file, PASSWORD));
         try {
+            StoreContent content = StoreContent.read(TestStores.store("store", file, PASSWORD));
             content.trusted(CertificateUse.CLIENTS);
             content.keys();
         } catch (TlsException e) {
-            assertThat(e.getMessage()).startsWith("store=");
+            assertThat(e.getMessage()).startsWith("store=").doesNotEndWith("null");
         }
+    }
+
+    @Test
+    void bytesInNoEncodingGetAMessage() throws IOException {
+        fuzzerTestOneInput(new byte[] {0x30, 0, 0, 1, 0, 0, 0, 0});
     }
 
     @Test
