@@ -185,6 +185,9 @@ final class LostDataScenariosTest {
             all.get(3).replaceDisk();
             ensemble.start(all.get(1), all.get(2), all.get(3));
             assertAllHave("/a");
+            assertThat(ensemble.sent(QuorumMessage.AckEpoch.class))
+                    .contains(
+                            new QuorumMessage.AckEpoch(0, QuorumMessage.AckEpoch.WITHOUT_HISTORY));
         }
 
         void copyTheSurvivor() {

@@ -3,6 +3,7 @@ package zabra.consensus.zab;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.consensus.quorum.Quorums;
 import zabra.consensus.quorum.Roster;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Exclusion;
@@ -13,6 +14,9 @@ import zabra.protocol.quorum.QuorumMessage.AckEpoch;
  * How a new leader gets its epoch. The epoch is greater than all that a quorum has accepted before,
  * a quorum accepts it, and no server in that quorum has a newer history than the leader. Servers
  * without a vote do not count, nor do those that a restore has excluded.
+ *
+ * <p>A voter that has lost its data may help. Its promise says nothing about its lost writes, so
+ * each quorum must then also include a voter that has promised with its real history.
  */
 final class Discovery {
     private final Roster roster;
@@ -21,6 +25,10 @@ final class Discovery {
     private final Optional<Exclusion> exclusion;
     private final Set<Long> reported = new TreeSet<>();
     private final Set<Long> promised = new TreeSet<>();
+
+    /** The voters among {@link #promised} that rely on the others to have their lost writes. */
+    private final Set<Long> withoutHistory = new TreeSet<>();
+
     private long greatest;
 
     /**
@@ -81,10 +89,18 @@ final class Discovery {
         HistoryEnd theirs = new HistoryEnd(ack.currentEpoch(), ack.lastZxid());
         if (ack.lastZxid() >= 0 && exclusion.filter(each -> each.excludes(theirs)).isEmpty()) {
             promised.add(learner.sid());
+            if (ack.currentEpoch() == AckEpoch.WITHOUT_HISTORY) {
+                withoutHistory.add(learner.sid());
+            }
         }
     }
 
     boolean isPromised() {
-        return roster.quorums().containsQuorum(promised);
+        Quorums quorums = roster.quorums();
+        Set<Long> uncompared = new TreeSet<>(quorums.voters());
+        uncompared.removeAll(promised);
+        uncompared.addAll(withoutHistory);
+        return quorums.containsQuorum(promised)
+                && (withoutHistory.isEmpty() || !quorums.containsQuorum(uncompared));
     }
 }

@@ -52,6 +52,9 @@ final class JoiningLeader implements Phase {
     /** Whether this voter behaves as an observer, because it may have lost its data. */
     private final boolean observes;
 
+    /** See {@link Voting#reliesOnOthers}. */
+    private final boolean reliesOnOthers;
+
     /** Messages that came while a truncation or a state was written to disk. */
     private final ArrayDeque<QuorumMessage> waiting = new ArrayDeque<>();
 
@@ -87,6 +90,7 @@ final class JoiningLeader implements Phase {
         this.reserved = reserved;
         boolean counts = history.isVoting() || member.voting().election().isSupporting();
         observes = member.roster().observes() || !counts;
+        reliesOnOthers = member.voting().reliesOnOthers();
     }
 
     void start() {
@@ -305,7 +309,7 @@ final class JoiningLeader implements Phase {
                 promised(history.lastLogged(), (int) history.currentEpoch());
             } else {
                 // A leader counts no promise with the zxid -1.
-                promised(0, 0);
+                promised(0, leaderIsZabra && reliesOnOthers ? AckEpoch.WITHOUT_HISTORY : 0);
             }
         }
     }

@@ -37,6 +37,9 @@ final class Voting {
     private Election.Vote decided;
     private long supportsUntil;
 
+    /** Whether the voters with data had each acknowledged write when the last support began. */
+    private boolean othersHaveAllWrites;
+
     Voting(PhaseContext member) {
         this.member = member;
         filter = new VoteFilter(member);
@@ -74,6 +77,11 @@ final class Voting {
         candidacy.established();
         member.startWaits().established();
         filter.clear();
+    }
+
+    /** Whether this server supports an election, and counts on the others for each write. */
+    boolean reliesOnOthers() {
+        return election.isSupporting() && othersHaveAllWrites;
     }
 
     /** Why this server does not vote; empty if it does. */
@@ -293,6 +301,7 @@ final class Voting {
                 }
                 member.effects().waitsFor(new TreeSet<>());
                 supportsUntil = member.now() + SUPPORT_MILLIS;
+                othersHaveAllWrites = hasAllWrites;
                 election.support(least, member.now());
             }
             case Readmission.Step.Vote(String why) -> {

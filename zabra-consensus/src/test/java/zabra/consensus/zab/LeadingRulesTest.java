@@ -68,6 +68,22 @@ final class LeadingRulesTest {
         assertThat(leader.zab.leader()).isEqualTo(3);
     }
 
+    /** Server 2 may have a write that the helper has lost, and that this leader lacks. */
+    @Test
+    void aHelperWithoutDataCountsOnlyIfEachQuorumHasPromisedARealHistory() {
+        leader = new Recorder(3, new ZabState(z(2, 2), z(2, 2), 2, 2));
+        leader.zab.start();
+        leader.zab.onVote(1, Notification.of(PeerState.LOOKING, 3, z(2, 2), 2, 2, ""));
+        leader.zab.onReachable(2, false);
+        RecordedLink helper = leader.connect(1, 1, true);
+        leader.zab.onAcceptedEpochStored(3);
+        helper.says(new AckEpoch(0, AckEpoch.WITHOUT_HISTORY));
+        assertThat(leader.asked()).doesNotContain("current epoch 3");
+
+        leader.connect(2, 1, true).says(new AckEpoch(z(2, 2), 2));
+        assertThat(leader.asked()).contains("current epoch 3");
+    }
+
     @ParameterizedTest
     @CsvSource({"-1, 0, false", "0x100000002, 1, false", "0x100000001, 1, true"})
     void thePromiseOfAnEmptyOrExcludedVoterDoesNotCount(long zxid, int epoch, boolean counts) {

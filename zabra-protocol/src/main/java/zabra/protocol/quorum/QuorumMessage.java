@@ -39,6 +39,12 @@ public sealed interface QuorumMessage {
      */
     record AckEpoch(long lastZxid, int currentEpoch) implements QuorumMessage {
         public static final int ALREADY_ACCEPTED = -1;
+
+        /**
+         * Only to a Zabra leader: the voter may have lost acknowledged writes, and relies on the
+         * other voters to have them.
+         */
+        public static final int WITHOUT_HISTORY = -2;
     }
 
     /**

@@ -52,7 +52,11 @@ final class HonestAcknowledgements implements Check {
                 if (counts.checkUnless(countsNowhere, RULE) && from.acceptedEpoch() != epoch) {
                     throw broken(from, "promises " + epoch);
                 }
-                boolean claimsNothing = from.damaged && last == 0 && current == 0;
+                boolean claimsNothing =
+                        from.damaged
+                                && last == 0
+                                && (current == 0
+                                        || current == QuorumMessage.AckEpoch.WITHOUT_HISTORY);
                 if (current != QuorumMessage.AckEpoch.ALREADY_ACCEPTED
                         && !claimsNothing
                         && current != from.currentEpoch()) {
