@@ -23,6 +23,9 @@ import zabra.simulator.world.World;
  *
  * <p>The quorum works while it confirms a healthy leader, and that leader has room to propose. The
  * first tick after a fault does not count, because a leader that stood still skips it.
+ *
+ * <p>The time does not count while a ZooKeeper serves. Its reports cannot say that a client got no
+ * answer, so each attempt to connect there renews the session.
  */
 public final class UnansweredSessionsEnd implements Check {
     public static final String RULE = "a session whose client gets no answer ends";
@@ -152,6 +155,9 @@ public final class UnansweredSessionsEnd implements Check {
         Optional<Machine> leader = workingLeader();
         if (leader.isEmpty()) {
             workingSinceMillis = now + LOOK_MILLIS;
+        } else if (machines.stream()
+                .anyMatch(each -> each.oldZooKeeper().isPresent() && each.isServing())) {
+            lives.values().forEach(life -> life.workedMillis = 0);
         } else if (now - LOOK_MILLIS >= workingSinceMillis + tickMillis) {
             lives.forEach((id, life) -> count(id, life, leader.get(), tickMillis));
         }
