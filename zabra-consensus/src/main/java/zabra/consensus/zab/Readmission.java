@@ -163,9 +163,9 @@ final class Readmission {
     }
 
     /**
-     * Only as many voters help as a quorum needs. The new leader then needs the promises of the
-     * voters with data, and compares their real histories with its own. A vote can name a shorter
-     * history; see {@link Candidacy}.
+     * Only as many voters help as a quorum needs, so that a leader that counts every promise
+     * usually needs the voters with data. Two voters can still both help, so {@link Discovery} has
+     * the real guard. A vote can name a shorter history; see {@link Candidacy}.
      */
     private Step support(Abstention own, Set<Long> withData, boolean hasAllWrites) {
         // The voters without a log help first, because the new epoch must be above their epochs.
