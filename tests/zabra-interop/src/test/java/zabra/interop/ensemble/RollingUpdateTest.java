@@ -15,6 +15,8 @@ import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.JavaCommand;
 import zabra.interop.server.Releases;
 import zabra.interop.server.ServerOptions;
+import zabra.interop.wire.RawClient;
+import zabra.interop.wire.Request;
 
 /**
  * Three servers of the previous release are updated one at a time, and then put back. The clients
@@ -47,6 +49,33 @@ final class RollingUpdateTest {
                 replace(drill, leader, next);
             }
             drill.check();
+        }
+    }
+
+    /**
+     * Two voters of four are no quorum, so the previous release must count the promise of the
+     * updated voter. That voter marks its promise, because it has lost its data.
+     */
+    @Test
+    void anUpdatedVoterWithoutDataHelpsALeaderOfThePreviousRelease() throws Exception {
+        ServerOptions current = Ensemble.quick();
+        ServerOptions previous = current.withVersion(Releases.PREVIOUS_ZABRA);
+        try (Ensemble ensemble =
+                Ensemble.startDirect(directory, Ensemble.all(ZABRA, 4), previous)) {
+            Member updated = ensemble.member(4);
+            try (RawClient client = RawClient.connect(updated.port(), 60_000)) {
+                client.succeed(Request.create("/kept", new byte[1], 0));
+            }
+            ensemble.members().forEach(Member::kill);
+            updated.wipe();
+            ensemble.configure(updated, current);
+            List.of(ensemble.member(2), ensemble.member(3), updated).forEach(ensemble::start);
+
+            updated.awaitServing(Ensemble.PATIENCE);
+            assertThat(build(ensemble.leader())).isNotEqualTo(build(updated));
+            try (RawClient client = RawClient.connect(updated.port(), 60_000)) {
+                client.succeed(Request.setData("/kept", new byte[2], 0));
+            }
         }
     }
 
