@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import zabra.consensus.zab.Role;
+import zabra.consensus.zab.Zab;
 import zabra.peer.ensemble.MemberView;
 import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
@@ -27,6 +29,9 @@ final class RecoveryTimes {
 
     /** For an election and a synchronization. */
     private static final long JOIN_MILLIS = 1_000;
+
+    /** An elected server waits so many failover timeouts for its quorum. */
+    private static final long QUORUM_TIMEOUTS = 3;
 
     /** While a change of members is half done, voters try a new round every three seconds. */
     private static final long OPEN_CHANGE_MILLIS = 12_000;
@@ -65,7 +70,7 @@ final class RecoveryTimes {
 
     /** All machines have just been started. They all run again when this returns. */
     void check() {
-        // If the first election is split, its winner waits for a tick before it votes again.
+        // With ZooKeeper's timing, the winner of a split election votes again after a tick.
         long soon = START_MILLIS + options.tickMillis() + JOIN_MILLIS;
         if (holdsWithin(START, soon, () -> serveTogether(machines))) {
             counts.checked(START);
@@ -74,6 +79,12 @@ final class RecoveryTimes {
             await(
                     "every server serves after a start during a change of members",
                     OPEN_CHANGE_MILLIS,
+                    () -> serveTogether(machines));
+        } else if (options.failoverMillis() > 0 && isElectionSplit()) {
+            counts.excused(START);
+            await(
+                    "every server serves after a split election",
+                    QUORUM_TIMEOUTS * options.failoverMillis(),
                     () -> serveTogether(machines));
         } else {
             throw late(START, soon);
@@ -90,6 +101,18 @@ final class RecoveryTimes {
         return machines.stream()
                 .anyMatch(each ->
                         each.isUp() && each.member().zab().memberships().proposed().isPresent());
+    }
+
+    /**
+     * Whether an elected server waits for its quorum while a voter elects again. That server cannot
+     * give up at once, because its voters do the same if they cannot reach its quorum port.
+     */
+    private boolean isElectionSplit() {
+        List<Zab> running =
+                machines.stream().filter(Machine::isUp).map(each -> each.member().zab()).toList();
+        return machines.stream().noneMatch(Machine::isServing)
+                && running.stream().anyMatch(each -> each.role() == Role.LEADING)
+                && running.stream().anyMatch(each -> each.role() == Role.LOOKING);
     }
 
     private void silence(Machine leader) {
