@@ -10,6 +10,7 @@ import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.SimulatedClient;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.world.Dice;
 
 /**
@@ -75,7 +76,9 @@ final class DiskLoss {
         if (dice.oneIn(2) && Machine.areFirstQuorum(emptied) && !changesMembers()) {
             pass.accept(dice.between(0L, REFUSING_MILLIS_MAX));
             // A survivor that has joined the other history lacks what the disks bring back.
-            if (epochs.equals(survivors.stream().map(Machine::currentEpoch).toList())) {
+            // Both histories may be in the same epoch.
+            if (epochs.equals(survivors.stream().map(Machine::currentEpoch).toList())
+                    && survivors.stream().noneMatch(Machine::isServing)) {
                 returnDisks(emptied, pass);
             }
         }
@@ -97,12 +100,30 @@ final class DiskLoss {
         checks.disksLost(emptied.stream().map(Machine::name).toList());
         machines.forEach(Machine::calm);
         machines.forEach(Machine::start);
+        long nextElectionMillis = 0;
         for (long waited = 0; !machines.stream().allMatch(Machine::isServing); waited += 100) {
-            if (waited > SERVES_WITHIN_MILLIS) {
+            if (waited > SERVES_WITHIN_MILLIS + nextElectionMillis) {
                 throw new Violation(DISKS_RETURN, "not all serve after " + waited + " ms");
             }
             pass.accept(100);
+            // A leader with a quorum waits for initLimit before it begins a higher epoch.
+            if (hasVoterPromisedMoreThanLeader()) {
+                MachineOptions options = machines.getFirst().options();
+                nextElectionMillis =
+                        (long) options.tickMillis() * options.tuning().timers().initLimit();
+            }
         }
+    }
+
+    private boolean hasVoterPromisedMoreThanLeader() {
+        long promised =
+                machines.stream()
+                        .filter(each -> each.isUp() && !each.isServing())
+                        .mapToLong(Machine::acceptedEpoch)
+                        .max()
+                        .orElse(0);
+        return machines.stream()
+                .anyMatch(each -> each.isLeading() && each.currentEpoch() < promised);
     }
 
     private void startFirst(List<Machine> emptied, List<Machine> survivors, LongConsumer pass) {

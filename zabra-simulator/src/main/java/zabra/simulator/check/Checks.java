@@ -90,7 +90,7 @@ public final class Checks {
             all.add(new OneTransactionPerZxid(counts));
             all.add(new EpochsOnlyGrow(counts));
             all.add(new HistoryStays(history, electorate, ledgers, counts));
-            all.add(new HonestAcknowledgements(electorate, counts));
+            all.add(new HonestAcknowledgements(membership, counts));
             all.add(new OneLeaderPerEpoch(counts));
             all.add(new LeadersHoldHistory(history, electorate, ledgers, counts));
             all.add(new OrderedCommits(counts));

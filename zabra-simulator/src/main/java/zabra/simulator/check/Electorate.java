@@ -60,9 +60,4 @@ final class Electorate implements Check {
         return memberships.stream()
                 .anyMatch(membership -> membership.quorums().containsQuorum(sids));
     }
-
-    /** Whether that server has a vote, and always had. */
-    boolean hasAlwaysVoted(long sid) {
-        return memberships.stream().allMatch(membership -> membership.isVoter(sid));
-    }
 }

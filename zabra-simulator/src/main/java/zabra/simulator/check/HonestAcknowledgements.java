@@ -4,8 +4,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import zabra.consensus.quorum.Membership;
+import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.MembershipTxn;
 
 /**
  * A learner acknowledges only what its disk holds: a proposal once it is synced; an epoch's initial
@@ -16,22 +19,32 @@ final class HonestAcknowledgements implements Check {
 
     private final RuleCounts counts;
 
-    private final Electorate electorate;
+    /** The servers that vote in the first membership, and in each one that a server has logged. */
+    private final Set<Long> alwaysVoting;
 
     /** The epoch that a connection is about. */
     private final Map<String, Long> offered = new TreeMap<>();
 
-    /** The links of observers. After lost disks, the electorate does not know who observes. */
+    /** The links of observers. A voter without data also joins as an observer. */
     private final Set<String> observing = new TreeSet<>();
 
-    HonestAcknowledgements(Electorate electorate, RuleCounts counts) {
+    HonestAcknowledgements(Membership first, RuleCounts counts) {
         this.counts = counts;
-        this.electorate = electorate;
+        alwaysVoting = new TreeSet<>(first.voters());
     }
 
     @Override
     public boolean outlivesLostDisks() {
         return true;
+    }
+
+    /** Reads the logs, because the servers may write two histories after they have lost disks. */
+    @Override
+    public void appending(Ledger ledger, long zxid, byte[] txn) {
+        String next = MembershipTxn.text(Slice.of(txn));
+        if (next != null) {
+            alwaysVoting.retainAll(Membership.parse(next).voters());
+        }
     }
 
     @Override
@@ -46,7 +59,7 @@ final class HonestAcknowledgements implements Check {
                 boolean countsNowhere =
                         (from.damaged
                                         || observing.contains(connection)
-                                        || !electorate.hasAlwaysVoted(from.sid()))
+                                        || !alwaysVoting.contains(from.sid()))
                                 && current == QuorumMessage.AckEpoch.ALREADY_ACCEPTED
                                 && from.acceptedEpoch() > epoch;
                 if (counts.checkUnless(countsNowhere, RULE) && from.acceptedEpoch() != epoch) {

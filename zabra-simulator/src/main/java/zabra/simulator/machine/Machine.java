@@ -343,6 +343,10 @@ public final class Machine {
         return epochOnDisk("currentEpoch");
     }
 
+    public long acceptedEpoch() {
+        return epochOnDisk("acceptedEpoch");
+    }
+
     /** The machine goes down, and gets an empty disk. All rules must still hold. */
     public void replaceDisk() {
         loseDisk();

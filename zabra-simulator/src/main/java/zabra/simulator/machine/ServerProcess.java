@@ -221,7 +221,7 @@ final class ServerProcess {
                 name,
                 Math.max(0, recovered.snapshotZxid()),
                 recovering.log(),
-                alone ? -1 : machine.epochOnDisk("acceptedEpoch"),
+                alone ? -1 : machine.acceptedEpoch(),
                 alone ? -1 : machine.epochOnDisk("currentEpoch"));
         machine.corruption().repaired();
         return new Found(recovered, stored, Optional.empty());
@@ -503,9 +503,7 @@ final class ServerProcess {
             case DurableStep.Reload _, DurableStep.Belongs _, DurableStep.Probe _ -> {}
             case DurableStep.AcceptedEpoch _, DurableStep.CurrentEpoch _ ->
                     checks.epochs(
-                            name,
-                            machine.epochOnDisk("acceptedEpoch"),
-                            machine.epochOnDisk("currentEpoch"));
+                            name, machine.acceptedEpoch(), machine.epochOnDisk("currentEpoch"));
             case DurableStep.Truncate(long zxid, boolean reload, _) -> {
                 if (outcome.done()) {
                     durable = zxid;
