@@ -62,7 +62,8 @@ final class RollingUpdateTest {
         ServerOptions previous = current.withVersion(Releases.PREVIOUS_ZABRA);
         try (Ensemble ensemble =
                 Ensemble.startDirect(directory, Ensemble.all(ZABRA, 4), previous)) {
-            Member updated = ensemble.member(4);
+            // The voter elects again after its copy. With the highest id, it would then lead.
+            Member updated = ensemble.member(1);
             try (RawClient client = RawClient.connect(updated.port(), 60_000)) {
                 client.succeed(Request.create("/kept", new byte[1], 0));
             }
