@@ -132,7 +132,9 @@ final class ServerProcess {
         Recovery recovery = new Recovery(data, logs, own);
         Snapshots snapshots = new Snapshots(data, logs, options.snapshots().compression());
         EpochFiles epochs = new EpochFiles(data);
-        Found found = recoverOrAwaitRepair(recovery, snapshots, epochs);
+        SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
+        ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace, saving);
+        Found found = recoverOrAwaitRepair(recovery, snapshots, replaced, epochs);
         Recovery.Recovered recovered = found.recovered();
         durable = recovered.lastZxid();
 
@@ -141,8 +143,6 @@ final class ServerProcess {
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
         TxnLog log = new TxnLog(logs, options.log().files(), snapshots.logListener(own));
-        SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
-        ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace, saving);
         replaced.finishLater();
         DurableSteps steps =
                 new DurableSteps(
@@ -177,10 +177,12 @@ final class ServerProcess {
             EpochFiles.Epochs epochs,
             Optional<Abstention> abstention) {}
 
-    private Found recoverOrAwaitRepair(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
+    private Found recoverOrAwaitRepair(
+            Recovery recovery, Snapshots snapshots, ReplacedData replaced, EpochFiles epochs)
             throws IOException {
         try {
-            UnfinishedCopy.discard(data, logs, _ -> {});
+            UnfinishedCopy.discard(
+                    data, logs, shortened -> replaced.save("The copy is unfinished", shortened));
             return recover(recovery, snapshots, epochs);
         } catch (StorageException e) {
             if (!machine.corruption().awaitsRepairOf(e)) {
