@@ -2,8 +2,10 @@ package zabra.peer.network;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import zabra.protocol.quorum.CallPacket;
 import zabra.protocol.quorum.PeerAddress;
 
@@ -14,7 +16,10 @@ import zabra.protocol.quorum.PeerAddress;
 final class OutgoingCalls {
     static final int IDLE_MILLIS = IncomingCalls.IDLE_MILLIS / 3;
 
-    /** A server that does not know calls logs each one, so it is not asked for this long. */
+    /**
+     * A server that closes two connections in a row without a reply is not asked for this long,
+     * because ZooKeeper logs each call. One closed connection may be a fault of the network.
+     */
     static final int PAUSE_MILLIS = 15_000;
 
     private static final String REFUSES = "it closed the connection. It may be ZooKeeper";
@@ -25,6 +30,9 @@ final class OutgoingCalls {
 
     /** Why each of these servers has closed the last connection. */
     private final Map<List<PeerAddress>, String> paused = new HashMap<>();
+
+    /** The servers that have recently closed a connection without a reply. */
+    private final Set<List<PeerAddress>> closedOnce = new HashSet<>();
 
     OutgoingCalls(Loop loop, Dialer dialer) {
         this.loop = loop;
@@ -48,6 +56,7 @@ final class OutgoingCalls {
         private final byte[] data;
         private final MemberCalls.Outcome outcome;
         private final Loop.Timer timeout;
+        private final boolean isSecondAttempt;
 
         /** Null while it connects. */
         private Wire wire;
@@ -59,6 +68,7 @@ final class OutgoingCalls {
             this.data = data;
             this.outcome = outcome;
             this.timeout = loop.after(timeoutMillis, () -> failed("timed out"));
+            this.isSecondAttempt = closedOnce.contains(to);
         }
 
         @Override
@@ -117,6 +127,7 @@ final class OutgoingCalls {
                 return;
             }
             last.end();
+            closedOnce.remove(to);
             idle.add(this);
             idleTimeout = loop.after(IDLE_MILLIS, wire::close);
             last.outcome.replied(reply.data());
@@ -129,8 +140,12 @@ final class OutgoingCalls {
                 last.failed("connection lost");
             } else if (!last.done) {
                 String why = wire.whyClosed().orElse(REFUSES);
-                paused.put(to, why);
-                loop.after(PAUSE_MILLIS, () -> paused.remove(to));
+                if (last.isSecondAttempt) {
+                    paused.put(to, why);
+                    loop.after(PAUSE_MILLIS, () -> paused.remove(to));
+                } else if (closedOnce.add(to)) {
+                    loop.after(PAUSE_MILLIS, () -> closedOnce.remove(to));
+                }
                 last.failed(why);
             }
         }

@@ -89,21 +89,37 @@ final class OutgoingCallsTest implements MemberCalls.Outcome {
         call();
         connect().end();
         call();
-        assertThat(results).hasSize(2).allMatch(problem -> problem.contains("may be ZooKeeper"));
-        assertThat(dials).hasSize(1);
+        connect().end();
+        call();
+        assertThat(results).hasSize(3).allMatch(problem -> problem.contains("may be ZooKeeper"));
+        assertThat(dials).hasSize(2);
         loop.pass(OutgoingCalls.PAUSE_MILLIS);
         call();
-        assertThat(dials).hasSize(2);
+        assertThat(dials).hasSize(3);
+    }
+
+    @Test
+    void oneResetOfAllConnectionsDoesNotFailTheNextCall() {
+        call();
+        FakeWire first = connect();
+        call();
+        connect().end();
+        first.end();
+        call();
+        reply(connect(), 1);
+        assertThat(results).hasSize(3).endsWith("reply 1");
     }
 
     @Test
     void aRefusedLoginDoesNotBlameTheRelease() {
+        for (int i = 0; i < 2; i++) {
+            call();
+            FakeWire wire = new FakeWire("member", Optional.of("it rejects the credentials"));
+            dials.getLast().connected(wire);
+            wire.end();
+        }
         call();
-        FakeWire wire = new FakeWire("member", Optional.of("it rejects the credentials"));
-        dials.getLast().connected(wire);
-        wire.end();
-        call();
-        assertThat(results).hasSize(2).containsOnly("it rejects the credentials");
-        assertThat(dials).hasSize(1);
+        assertThat(results).hasSize(3).containsOnly("it rejects the credentials");
+        assertThat(dials).hasSize(2);
     }
 }
