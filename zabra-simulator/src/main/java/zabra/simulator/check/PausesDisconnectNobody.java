@@ -3,9 +3,13 @@ package zabra.simulator.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 
 /**
  * While the only faults are pauses that ZooKeeper sits out, no server closes a connection, and no
@@ -32,6 +36,15 @@ public final class PausesDisconnectNobody implements Check {
     /** The server to which the history has last moved each session. */
     private final Map<Long, String> owners = new TreeMap<>();
 
+    /** The sessions whose server was answered as a ZooKeeper, without the zxid of the move. */
+    private final Set<Long> withoutMoveZxid = new TreeSet<>();
+
+    /**
+     * The same sessions, after the leader has refused a write of an older connection. The server
+     * may take that refusal for its own, and then closes the connection.
+     */
+    private final Set<Long> refusedLate = new TreeSet<>();
+
     public PausesDisconnectNobody(long pauseMillisMax, RuleCounts counts) {
         this("a pause that ZooKeeper sits out disconnects nobody", pauseMillisMax, counts);
     }
@@ -48,6 +61,8 @@ public final class PausesDisconnectNobody implements Check {
         if (!connection.isFirst()) {
             returns.computeIfAbsent(connection.session().id(), _ -> new ArrayList<>())
                     .add(connection);
+            withoutMoveZxid.remove(connection.session().id());
+            refusedLate.remove(connection.session().id());
         }
     }
 
@@ -61,6 +76,9 @@ public final class PausesDisconnectNobody implements Check {
     public void sent(Ledger from, String to, String connection, QuorumMessage message) {
         if (message instanceof QuorumMessage.Revalidated answer) {
             askers.put(answer.zxid(), to);
+            if (answer.zxid() == QuorumMessage.Revalidated.NO_ZXID) {
+                withoutMoveZxid.add(answer.sessionId());
+            }
         }
     }
 
@@ -68,6 +86,10 @@ public final class PausesDisconnectNobody implements Check {
     public void delivered(long zxid, LoggedTxn txn) {
         if (txn.isMove()) {
             owners.put(txn.sessionId(), askers.get(zxid));
+        } else if (txn.txn() instanceof Txn.Failed(int error)
+                && error == ErrorCode.SESSIONMOVED.code()
+                && withoutMoveZxid.contains(txn.sessionId())) {
+            refusedLate.add(txn.sessionId());
         }
     }
 
@@ -100,6 +122,7 @@ public final class PausesDisconnectNobody implements Check {
         return connection.timeoutMillis() / 3 <= pauseMillisMax + MARGIN_MILLIS
                 || connection.isSlow()
                 || hasLostItsSession(connection)
+                || refusedLate.contains(connection.session().id())
                 || connection.session().isReadOnly();
     }
 
