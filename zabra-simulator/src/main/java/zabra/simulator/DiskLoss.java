@@ -76,7 +76,7 @@ final class DiskLoss {
         if (dice.oneIn(2) && Machine.areFirstQuorum(emptied) && !changesMembers()) {
             pass.accept(dice.between(0L, REFUSING_MILLIS_MAX));
             // A survivor that has joined the other history lacks what the disks bring back.
-            // Both histories may be in the same epoch.
+            // The epochs can be equal in both histories, so a serving survivor also has joined.
             if (epochs.equals(survivors.stream().map(Machine::currentEpoch).toList())
                     && survivors.stream().noneMatch(Machine::isServing)) {
                 returnDisks(emptied, pass);

@@ -36,12 +36,12 @@ public final class PausesDisconnectNobody implements Check {
     /** The server to which the history has last moved each session. */
     private final Map<Long, String> owners = new TreeMap<>();
 
-    /** The sessions whose server was answered as a ZooKeeper, without the zxid of the move. */
+    /** The sessions that have moved to a ZooKeeper, which does not learn the zxid of a move. */
     private final Set<Long> withoutMoveZxid = new TreeSet<>();
 
     /**
-     * The same sessions, after the leader has refused a write of an older connection. The server
-     * may take that refusal for its own, and then closes the connection.
+     * The sessions in {@link #withoutMoveZxid} for which the leader has refused a write of an older
+     * connection. The ZooKeeper may match that refusal to a new write, and close the connection.
      */
     private final Set<Long> refusedLate = new TreeSet<>();
 
