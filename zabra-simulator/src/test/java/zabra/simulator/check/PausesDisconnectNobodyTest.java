@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
-/** Only a late move to a server that the client has left excuses a disconnection. */
+/** Which late moves and late refusals excuse a disconnection, and which do not. */
 final class PausesDisconnectNobodyTest {
     private static final int TIMEOUT_MILLIS = 3_000;
 
@@ -45,6 +46,10 @@ final class PausesDisconnectNobodyTest {
         }
     }
 
+    private void refuse(ErrorCode error) {
+        rule.delivered(++zxid, new LoggedTxn(7, 1, zxid, 0, Txn.Failed.of(error)));
+    }
+
     private void assertExcused(Connection connection) {
         assertThatCode(() -> rule.disconnected(connection, "is closed")).doesNotThrowAnyException();
     }
@@ -70,6 +75,21 @@ final class PausesDisconnectNobodyTest {
         Connection present = use("s2");
         moveTo("s1", "s2", "s1");
         assertNotExcused(present);
+    }
+
+    @Test
+    void aLateRefusalExcusesOnlyThePresentConnectionToAZooKeeper() {
+        Connection present = use("s2");
+        rule.sent(leader, "s2", "link", new QuorumMessage.Revalidated(7, true));
+        refuse(ErrorCode.NONODE);
+        assertNotExcused(present);
+        refuse(ErrorCode.SESSIONMOVED);
+        assertExcused(present);
+
+        Connection toZabra = use("s1");
+        moveTo("s1");
+        refuse(ErrorCode.SESSIONMOVED);
+        assertNotExcused(toZabra);
     }
 
     @Test
