@@ -14,6 +14,7 @@ import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
@@ -80,7 +81,11 @@ final class RulesAfterLostDisksTest {
     }
 
     private void followEpochTwo(String server) {
-        checks.sent("s1", server, "link", new QuorumMessage.LeaderInfo(2, 0x10000, true));
+        checks.sent(
+                "s1",
+                server,
+                "link",
+                new QuorumMessage.LeaderInfo(2, LearnerInfo.PROTOCOL_VERSION, true));
         checks.sent(
                 server,
                 "s1",
