@@ -5,6 +5,7 @@ import java.util.List;
 import zabra.peer.ensemble.PeerLink;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 
 /** A link to another server that only records what the peer does with it. */
 class FakeLink implements PeerLink {
@@ -31,7 +32,7 @@ class FakeLink implements PeerLink {
     }
 
     @Override
-    public void sendSnapshot(StateImage image) {
+    public void sendSnapshot(StateImage image, PastDigest past) {
         transfers.add("snapshot");
     }
 

@@ -29,6 +29,7 @@ import zabra.protocol.quorum.QuorumCodec;
 import zabra.protocol.quorum.QuorumDecoder;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
 import zabra.tree.prepare.PrepareOptions;
@@ -323,7 +324,7 @@ final class Members {
 
         @Override
         public void locate(PeerLink link, long zxid) {
-            network.add(() -> harness.peer.ensemble().located(link, -1));
+            network.add(() -> harness.peer.ensemble().located(link, -1, PastDigest.UNKNOWN));
         }
 
         @Override
@@ -379,10 +380,10 @@ final class Members {
         }
 
         @Override
-        public void sendSnapshot(StateImage image) {
+        public void sendSnapshot(StateImage image, PastDigest past) {
             DataTree state = new DataTree(TreeOptions.DEFAULT);
             image.accept(state.load(image.lastZxid()));
-            send(new QuorumMessage.Snap(image.lastZxid()));
+            send(new QuorumMessage.Snap(image.lastZxid(), past));
             deliver(() -> other.owner.harness.peer.ensemble().snapshotReceived(other, state));
         }
 

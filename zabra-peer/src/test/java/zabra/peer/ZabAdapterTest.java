@@ -56,6 +56,7 @@ import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.quorum.SessionTouch;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.TreeListener;
@@ -459,7 +460,7 @@ final class ZabAdapterTest {
         electThePeer(2);
         FakeLink empty = accept(5, 0);
         receive(empty, new AckEpoch(0, 0));
-        leader.inbox.located(empty, -1);
+        leader.inbox.located(empty, -1, PastDigest.UNKNOWN);
         leader.settle();
         assertThat(empty.transfers).containsExactly("snapshot");
     }

@@ -13,6 +13,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.Tampering;
 import zabra.tree.DataTree;
@@ -104,8 +105,8 @@ abstract class TamperedLinks implements Tampering {
         }
 
         @Override
-        public void sendSnapshot(StateImage image) {
-            real.sendSnapshot(image);
+        public void sendSnapshot(StateImage image, PastDigest past) {
+            real.sendSnapshot(image, past);
         }
 
         @Override
@@ -235,8 +236,8 @@ abstract class TamperedLinks implements Tampering {
             }
 
             @Override
-            public void located(PeerLink link, long found) {
-                inbox.located(tampered(link), found);
+            public void located(PeerLink link, long found, PastDigest past) {
+                inbox.located(tampered(link), found, past);
             }
         };
     }

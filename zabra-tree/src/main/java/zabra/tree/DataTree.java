@@ -46,6 +46,7 @@ public final class DataTree {
     private boolean unloaded;
     private long digestBeforeUnload;
     private long lastZxid;
+    private long lastWrite = Writes.NONE;
 
     /** What {@code /zookeeper/config} holds here, whatever state comes; null where nothing does. */
     private Config config;
@@ -77,6 +78,14 @@ public final class DataTree {
     /** The last applied transaction. */
     public long lastZxid() {
         return lastZxid;
+    }
+
+    /**
+     * No applied transaction after this one was a write; {@link Writes#NONE} if none was. A loaded
+     * state does not show its last write, so its last transaction counts as one.
+     */
+    public long lastWrite() {
+        return lastWrite;
     }
 
     /**
@@ -202,6 +211,9 @@ public final class DataTree {
      */
     public void apply(LoggedTxn txn, TreeListener listener, JuteWriter stats) {
         checkLoaded();
+        if (Writes.isWrite(txn, digest())) {
+            lastWrite = Math.max(lastWrite, txn.zxid());
+        }
         state.writeStatsTo(stats);
         apply(txn.txn(), txn, listener);
         state.writeStatsTo(null);
@@ -470,9 +482,11 @@ public final class DataTree {
     public void unload() {
         TreeState whole = state;
         digestBeforeUnload = digest();
+        long written = lastWrite;
         boolean hasId = EnsembleId.of(this) != EnsembleId.NONE;
         new TreeSample(whole, load(lastZxid)).copy(Zxid.epoch(lastZxid), hasId);
         whole.store.names.discard();
+        lastWrite = written;
         unloaded = true;
     }
 
@@ -538,6 +552,7 @@ public final class DataTree {
                     sessions.clear();
                     sessions.putAll(loadedSessions);
                     this.lastZxid = lastZxid;
+                    lastWrite = Writes.areShownBy(this) ? lastZxid : Writes.NONE;
                 });
     }
 
@@ -558,11 +573,13 @@ public final class DataTree {
         sessions.clear();
         sessions.putAll(other.sessions);
         lastZxid = other.lastZxid;
+        lastWrite = other.lastWrite;
         other.state = new TreeState(other.options, other.layout, other.hashSeed);
         other.state.addFixedZnodes();
         other.incarnation++;
         other.sessions.clear();
         other.lastZxid = 0;
+        other.lastWrite = Writes.NONE;
         putConfig();
     }
 

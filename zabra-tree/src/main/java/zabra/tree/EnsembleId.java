@@ -60,6 +60,11 @@ public final class EnsembleId {
         return one != NONE && other != NONE && one != other;
     }
 
+    /** Whether {@link #PATH} has an id, committed or not. */
+    static boolean isIn(ZnodeView znode) {
+        return read(data(znode)) != NONE;
+    }
+
     private static Slice data(ZnodeView znode) {
         return znode.dataLength() < 0
                 ? null

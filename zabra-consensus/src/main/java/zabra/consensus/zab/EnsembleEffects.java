@@ -10,6 +10,7 @@ import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * What {@link Zab} tells the replica and its ports to do. Called only during an event; the replica
@@ -46,9 +47,10 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /**
      * Sends SNAP and the present state, after what is queued on the link.
      *
+     * @param past goes into the SNAP
      * @return the zxid of that state: the last transaction that is applied
      */
-    long sendSnapshot(Link link);
+    long sendSnapshot(Link link, PastDigest past);
 
     /** A learner was sent the transactions that it had missed. This is only counted. */
     default void historySent() {}

@@ -31,6 +31,7 @@ import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.quorum.QuorumMessage.Sync;
 import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * A server that joins its leader: it connects, accepts the leader's epoch, and takes over its
@@ -76,6 +77,7 @@ final class JoiningLeader implements Phase {
     private long waitingBytes;
     private long reach;
     private long snapshot = -1;
+    private PastDigest past = PastDigest.UNKNOWN;
     private Proposals proposals;
     private boolean storing;
 
@@ -353,7 +355,7 @@ final class JoiningLeader implements Phase {
                 }
                 truncate(zxid);
             }
-            case Snap(long zxid) -> {
+            case Snap(long zxid, PastDigest digest) -> {
                 if (zxid < 0 || Zxid.epoch(zxid) > epoch) {
                     throw new Breach("it sent SNAP " + Zxid.toString(zxid) + " in epoch " + epoch);
                 }
@@ -362,6 +364,7 @@ final class JoiningLeader implements Phase {
                     return;
                 }
                 snapshot = zxid;
+                past = digest;
                 stage = LearningStage.RECEIVING;
                 member.effects().expectState();
             }
@@ -424,13 +427,14 @@ final class JoiningLeader implements Phase {
     public void snapshotReceived(Link from, Optional<Membership> membership) {
         if (from.equals(link) && stage == LearningStage.RECEIVING) {
             deadline.heard();
+            // An unfinished copy is compared too, but it cannot show that the leader is wrong.
             ReplicaQuestions.Comparison comparison =
-                    history.hasData()
+                    history.lastLogged() > 0
                             ? member.replica()
                                     .compareSnapshot(
-                                            required(), history.lastLogged(), leaderIsZabra)
+                                            required(), history.lastLogged(), leaderIsZabra, past)
                             : ReplicaQuestions.Comparison.UNKNOWN;
-            if (comparison.difference().isPresent()) {
+            if (history.hasData() && comparison.difference().isPresent()) {
                 refuse(comparison.difference().get());
                 return;
             }

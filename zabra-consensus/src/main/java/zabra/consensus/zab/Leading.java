@@ -23,6 +23,7 @@ import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Prepared;
 import zabra.protocol.quorum.QuorumMessage.Probed;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * An elected leader. It gets an epoch that a quorum accepts, and synchronizes its learners. When a
@@ -303,10 +304,10 @@ final class Leading implements Phase, Leader {
     // ---- synchronization
 
     @Override
-    public void located(Link link, long found) {
+    public void located(Link link, long found, PastDigest past) {
         LearnerState learner = learners.get(link);
         if (learner != null && learner.stage() == LearnerState.Stage.LOCATING) {
-            synchronizer.located(learner, found);
+            synchronizer.located(learner, found, past);
             progress(link);
         }
     }

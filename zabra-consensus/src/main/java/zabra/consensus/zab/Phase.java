@@ -5,6 +5,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.PastDigest;
 
 /** What a member does at present. A phase owns the links, and ends with {@link #close}. */
 sealed interface Phase permits Looking, Leading, JoiningLeader, Following, Stopped {
@@ -38,7 +39,7 @@ sealed interface Phase permits Looking, Leading, JoiningLeader, Following, Stopp
     default void snapshotReceived(Link link, Optional<Membership> membership) {}
 
     /** The log was searched for a learner's last transaction. */
-    default void located(Link link, long found) {}
+    default void located(Link link, long found, PastDigest past) {}
 
     /** Sends a message to the leader, if this server serves as a learner. */
     default void toLeader(QuorumMessage message) {}

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.Optional;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * What {@link Zab} needs to know about the replica. An answer changes nothing, so it does not
@@ -31,7 +32,7 @@ public interface ReplicaQuestions {
      * How a received snapshot relates to this server's history.
      *
      * @param difference what shows that the leader lacks committed transactions, if anything does
-     * @param containsOwn whether the snapshot is known to contain all that this server has logged
+     * @param containsOwn whether the snapshot is known to contain all writes of this server
      */
     record Comparison(Optional<String> difference, boolean containsOwn) {
         /** Nothing is known for or against the snapshot. */
@@ -44,8 +45,9 @@ public interface ReplicaQuestions {
      * @param committed the history of this server is committed up to here
      * @param lastLogged the end of that history
      * @param exact whether the snapshot contains nothing of later transactions
+     * @param past the earlier digest that the leader has sent with the snapshot
      */
-    Comparison compareSnapshot(long committed, long lastLogged, boolean exact);
+    Comparison compareSnapshot(long committed, long lastLogged, boolean exact, PastDigest past);
 
     /** Whether so many transactions wait for this server's disk that it proposes no more. */
     boolean isLogQueueFull();

@@ -6,6 +6,7 @@ import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Trunc;
+import zabra.protocol.txn.PastDigest;
 
 /** Sends a learner what it lacks of its leader's history. {@link SyncPlan} decides how. */
 final class Synchronizer {
@@ -78,12 +79,12 @@ final class Synchronizer {
                         member.options().sync().alwaysSnapshot(),
                         learner.isZabra());
         if (plan instanceof SyncPlan.Locate && mayHoldClients(learner)) {
-            located(learner, history.window().previousEnd());
+            located(learner, history.window().previousEnd(), PastDigest.UNKNOWN);
         } else if (plan instanceof SyncPlan.Locate) {
             learner.enter(LearnerState.Stage.LOCATING, member.now());
             member.effects().locate(learner.link(), learner.lastZxid());
         } else {
-            send(learner, plan, committed);
+            send(learner, plan, committed, PastDigest.UNKNOWN);
         }
     }
 
@@ -101,16 +102,17 @@ final class Synchronizer {
                 && Zxid.epoch(learner.lastZxid()) < epoch;
     }
 
-    void located(LearnerState learner, long found) {
+    void located(LearnerState learner, long found, PastDigest past) {
         long committed = committed();
         send(
                 learner,
                 SyncPlan.located(learner.lastZxid(), found, committed, learner.isZabra()),
-                committed);
+                committed,
+                learner.isZabra() ? past : PastDigest.UNKNOWN);
     }
 
     /** All in one event: the next proposal or commit must follow directly. */
-    private void send(LearnerState learner, SyncPlan plan, long committed) {
+    private void send(LearnerState learner, SyncPlan plan, long committed, PastDigest past) {
         Link link = learner.link();
         switch (plan) {
             case SyncPlan.FromLast(long after) -> {
@@ -125,7 +127,7 @@ final class Synchronizer {
                 // The state must not be older than the history. Until the rest arrives, the
                 // learner's disk would lack committed transactions that it had before.
                 history.applyUpTo(committed);
-                sendCommitted(link, member.effects().sendSnapshot(link), committed);
+                sendCommitted(link, member.effects().sendSnapshot(link, past), committed);
             }
             case SyncPlan.Locate _ -> throw new IllegalStateException("nothing to send yet");
         }

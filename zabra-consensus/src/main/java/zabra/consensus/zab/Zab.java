@@ -18,6 +18,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * One member of an ensemble: it elects, leads, follows or observes. It is a pure state machine; see
@@ -208,9 +209,10 @@ public final class Zab implements Consensus {
      * @param found the greatest zxid, up to the one asked for, from which this server can send its
      *     history: its log or a snapshot has it, and the log has all later durable transactions,
      *     readable and without a gap. -1 if there is none, or if a snapshot would cost less
+     * @param past if nothing is found, the digest at the greatest zxid up to the one asked for
      */
-    public void onLocated(Link link, long found) {
-        roles.phase().located(link, found);
+    public void onLocated(Link link, long found, PastDigest past) {
+        roles.phase().located(link, found, past);
     }
 
     // ---- durable steps

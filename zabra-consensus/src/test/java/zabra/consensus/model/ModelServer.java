@@ -21,6 +21,7 @@ import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.RequestRecord;
 
 /**
@@ -274,7 +275,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     }
 
     @Override
-    public long sendSnapshot(Link link) {
+    public long sendSnapshot(Link link, PastDigest past) {
         ModelLink end = (ModelLink) link;
         simulation.trace("  state " + Zxid.toString(Txn.last(tree)) + " on " + end);
         simulation.each(invariant -> invariant.sendsState(this, end, tree));

@@ -18,6 +18,7 @@ import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.LeaderInfo;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * A whole ensemble of machines on virtual time, one event after the other; the seed alone decides
@@ -246,7 +247,7 @@ final class Simulation {
                     // A snapshot is cheaper, sometimes.
                     long found = chance(20) ? -1 : server.disk.locate(zxid);
                     ledger.count(found < 0 ? "not located" : "located");
-                    server.zab.onLocated(link, found);
+                    server.zab.onLocated(link, found, PastDigest.UNKNOWN);
                 });
     }
 

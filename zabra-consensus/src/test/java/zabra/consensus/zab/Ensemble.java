@@ -26,6 +26,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.MembershipTxn;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.Txn;
 
 /**
@@ -384,7 +385,7 @@ final class Ensemble {
         }
 
         @Override
-        public long sendSnapshot(Link link) {
+        public long sendSnapshot(Link link, PastDigest past) {
             long z = delivered;
             link.send(new QuorumMessage.Snap(z));
             TestLink here = (TestLink) link;
@@ -407,7 +408,7 @@ final class Ensemble {
                                     .max()
                                     .orElse(-1)
                             : -1;
-            events.add(() -> zab.onLocated(link, found));
+            events.add(() -> zab.onLocated(link, found, PastDigest.UNKNOWN));
         }
 
         @Override

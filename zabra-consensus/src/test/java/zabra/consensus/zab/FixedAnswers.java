@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.txn.PastDigest;
 
 /** A replica without a tree or clients. A test sets what it says about the leader's history. */
 public final class FixedAnswers implements ReplicaQuestions {
@@ -37,7 +38,8 @@ public final class FixedAnswers implements ReplicaQuestions {
     }
 
     @Override
-    public Comparison compareSnapshot(long committed, long lastLogged, boolean exact) {
+    public Comparison compareSnapshot(
+            long committed, long lastLogged, boolean exact, PastDigest past) {
         return comparison;
     }
 

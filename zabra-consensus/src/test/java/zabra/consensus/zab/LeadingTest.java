@@ -17,6 +17,7 @@ import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.Revalidate;
+import zabra.protocol.txn.PastDigest;
 
 /** What a leader says and does, step by step. It is server 3 of the voters 1, 2, 3. */
 final class LeadingTest {
@@ -297,7 +298,7 @@ final class LeadingTest {
         join(2, z(1, 1));
         assertThat(leader.asked())
                 .containsExactly("link2 LEADERINFO 2", "link2 locate 0x100000001");
-        leader.zab.onLocated(leader.new RecordedLink(), z(1, 1));
+        leader.zab.onLocated(leader.new RecordedLink(), z(1, 1), PastDigest.UNKNOWN);
         assertThat(leader.asked()).isEmpty();
     }
 
@@ -309,7 +310,7 @@ final class LeadingTest {
         leader.zab.durable(z(2, 1));
         first.says(new Ack(z(2, 1)));
         leader.asked();
-        leader.zab.onLocated(second, z(1, 1));
+        leader.zab.onLocated(second, z(1, 1), PastDigest.UNKNOWN);
         assertThat(leader.asked())
                 .containsExactly(
                         "link2 DIFF 0x200000001",

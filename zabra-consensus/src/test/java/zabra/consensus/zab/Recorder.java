@@ -31,6 +31,7 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.quorum.SessionTouch;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.Txn;
 
 /** One machine, and all that it asks for, in order and in words. Nothing happens by itself. */
@@ -401,7 +402,7 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public long sendSnapshot(Link link) {
+    public long sendSnapshot(Link link, PastDigest past) {
         asked.add(((RecordedLink) link).name + " snapshot");
         return delivered;
     }

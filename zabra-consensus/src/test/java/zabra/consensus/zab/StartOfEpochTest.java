@@ -17,6 +17,7 @@ import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Snap;
+import zabra.protocol.txn.PastDigest;
 
 /** How long server 1 waits for the start of an epoch, as a joining voter or as the elected one. */
 final class StartOfEpochTest {
@@ -298,7 +299,7 @@ final class StartOfEpochTest {
         voter.says(new AckEpoch(z(1, 1), 1));
         server.zab.onCurrentEpochStored(2);
         server.passStepwise(2 * LONG);
-        server.zab.onLocated(voter, z(1, 1));
+        server.zab.onLocated(voter, z(1, 1), PastDigest.UNKNOWN);
         assertThat(millisUntilItLooks()).isEqualTo(STEP + TIMEOUT);
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import zabra.peer.network.SyncStorage;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
 
@@ -71,6 +72,11 @@ final class FakeStorage implements SyncStorage {
                 // Nothing is open.
             }
         };
+    }
+
+    @Override
+    public PastDigest digestAt(long zxid) {
+        return PastDigest.UNKNOWN;
     }
 
     @Override

@@ -13,6 +13,7 @@ import zabra.peer.ensemble.PeerLink;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 
 /** Keeps what was reported, in order; tests take it out, waiting where it has not come yet. */
@@ -206,7 +207,7 @@ final class RecordingInbox implements EnsembleInbox {
     }
 
     @Override
-    public void located(PeerLink link, long found) {
+    public void located(PeerLink link, long found, PastDigest past) {
         add(new Located(link, found));
     }
 }

@@ -34,6 +34,7 @@ import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.snapshot.StateVisitor;
+import zabra.protocol.txn.PastDigest;
 
 @Timeout(60)
 class TransfersTest {
@@ -139,7 +140,7 @@ class TransfersTest {
         long length = 5_000_003;
         pair.leader().storage().stateBytes = length;
         pair.learner().storage().stateBytes = length;
-        pair.down().sendSnapshot(new Image(42));
+        pair.down().sendSnapshot(new Image(42), PastDigest.UNKNOWN);
         pair.down().send(proposal(43, 1000));
         pair.down().send(new NewLeader(1, null));
         pair.leader().network().port().flush();
@@ -203,7 +204,7 @@ class TransfersTest {
         LinkPair pair = LinkPair.make(ensemble);
         pair.leader().storage().stateBytes = Long.MAX_VALUE;
         pair.learner().storage().stateBytes = Long.MAX_VALUE;
-        pair.down().sendSnapshot(new Image(1));
+        pair.down().sendSnapshot(new Image(1), PastDigest.UNKNOWN);
         pair.leader().network().port().flush();
         assertThat(pair.learner().inbox().next()).isEqualTo(new Message(pair.up(), new Snap(1)));
         pair.up().close();
@@ -216,7 +217,7 @@ class TransfersTest {
         LinkPair pair = LinkPair.make(ensemble);
         pair.leader().storage().stateBytes = Long.MAX_VALUE;
         pair.learner().storage().stateBytes = Long.MAX_VALUE;
-        pair.down().sendSnapshot(new Image(1));
+        pair.down().sendSnapshot(new Image(1), PastDigest.UNKNOWN);
         pair.leader().network().port().flush();
         pair.leader().inbox().awaitProgress(pair.down());
         pair.learner().inbox().awaitProgress(pair.up());
@@ -242,7 +243,7 @@ class TransfersTest {
         long length = 50_000_000;
         leader.storage().stateBytes = length;
         learner.storage().stateBytes = length;
-        pair.down().sendSnapshot(new Image(1));
+        pair.down().sendSnapshot(new Image(1), PastDigest.UNKNOWN);
         for (long zxid = 2; zxid <= 20; zxid++) {
             pair.down().send(proposal(zxid, 1 << 20));
         }

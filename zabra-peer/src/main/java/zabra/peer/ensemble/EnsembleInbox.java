@@ -4,6 +4,7 @@ import java.util.List;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 
 /**
@@ -42,5 +43,5 @@ public interface EnsembleInbox {
     /** The link is closed, but not because the replica asked for it. At most once, and last. */
     void closed(PeerLink link);
 
-    void located(PeerLink link, long found);
+    void located(PeerLink link, long found, PastDigest past);
 }

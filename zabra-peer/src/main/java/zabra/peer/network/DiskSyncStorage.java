@@ -10,10 +10,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 import zabra.storage.Disk;
 import zabra.storage.DurableFiles;
 import zabra.storage.HistoryLocator;
 import zabra.storage.HistoryRange;
+import zabra.storage.PastDigests;
 import zabra.storage.SnapshotStream;
 import zabra.storage.Snapshots;
 import zabra.tree.DataTree;
@@ -72,6 +74,11 @@ public final class DiskSyncStorage implements SyncStorage {
     @Override
     public long locate(long zxid) throws IOException {
         return locator.locate(zxid, durable.getAsLong(), this::reportDamage);
+    }
+
+    @Override
+    public PastDigest digestAt(long zxid) throws IOException {
+        return PastDigests.read(snapshots, logs, zxid);
     }
 
     private void reportDamage(String damage) {

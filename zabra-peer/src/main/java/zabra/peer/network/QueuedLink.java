@@ -9,6 +9,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * The replica's side of a link. It collects what the replica queues in a turn, and passes it to the
@@ -49,9 +50,9 @@ final class QueuedLink implements PeerLink {
     }
 
     @Override
-    public void sendSnapshot(StateImage image) {
+    public void sendSnapshot(StateImage image, PastDigest past) {
         link.output().expectState();
-        queue(new Snap(image.lastZxid()));
+        queue(new Snap(image.lastZxid(), past));
         queue(new Transfer.State(image));
     }
 

@@ -13,6 +13,7 @@ import zabra.peer.ensemble.EnsembleInbox;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.CallPacket;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.protocol.txn.PastDigest;
 
 /**
  * The quorum port: links that learners opened to us, and those that we opened to a leader. The port
@@ -151,8 +152,9 @@ final class QuorumPort {
                         "locate",
                         () -> {
                             long found = locate(zxid);
+                            PastDigest past = found < 0 ? digestAt(zxid) : PastDigest.UNKNOWN;
                             if (!stopped) {
-                                inbox().located(link, found);
+                                inbox().located(link, found, past);
                             }
                         });
     }
@@ -167,6 +169,15 @@ final class QuorumPort {
                                     + " in the log, sending a snapshot instead: "
                                     + e);
             return -1;
+        }
+    }
+
+    private PastDigest digestAt(long zxid) {
+        try {
+            return ports.storage().digestAt(zxid);
+        } catch (IOException e) {
+            // A purge may have deleted the file. At worst, the learner saves a copy.
+            return PastDigest.UNKNOWN;
         }
     }
 

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.concurrent.Executor;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 
 /**
@@ -22,6 +23,9 @@ public interface SyncStorage {
 
     /** Answers the question of {@link zabra.consensus.zab.Zab#onLocated} for {@code zxid}. */
     long locate(long zxid) throws IOException;
+
+    /** The digest after the last transaction up to {@code zxid} that the files have. */
+    PastDigest digestAt(long zxid) throws IOException;
 
     /** Writes and deletes a file in the way in which an epoch is stored. One thread at a time. */
     void probe() throws IOException;

@@ -8,6 +8,7 @@ import zabra.protocol.quorum.QuorumCodec;
 import zabra.protocol.quorum.QuorumDecoder;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 
 /** One end of a connection between a leader and a learner. It carries bytes, like a real one. */
 final class MemoryLink implements PeerLink {
@@ -64,7 +65,7 @@ final class MemoryLink implements PeerLink {
     }
 
     @Override
-    public void sendSnapshot(StateImage image) {
+    public void sendSnapshot(StateImage image, PastDigest past) {
         throw new IllegalStateException("nobody misses more than memory holds");
     }
 

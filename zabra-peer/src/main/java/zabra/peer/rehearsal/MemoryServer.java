@@ -22,6 +22,7 @@ import zabra.peer.port.SnapshotPort;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.ChunkLayout;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
@@ -152,7 +153,7 @@ final class MemoryServer implements EnsemblePort {
 
     @Override
     public void locate(PeerLink link, long zxid) {
-        rehearsal.carry(() -> inbox().located(link, -1));
+        rehearsal.carry(() -> inbox().located(link, -1, PastDigest.UNKNOWN));
     }
 
     @Override

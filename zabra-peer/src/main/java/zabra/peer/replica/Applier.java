@@ -197,6 +197,11 @@ final class Applier {
         return logged.isEmpty() ? tree.lastZxid() : logged.peekLast().zxid();
     }
 
+    /** The writes of the log, applied or not. */
+    LoggedWrites loggedWrites() {
+        return LoggedWrites.of(tree, logged);
+    }
+
     /** The last transaction that is committed, applied or not. */
     long committed() {
         return committed;

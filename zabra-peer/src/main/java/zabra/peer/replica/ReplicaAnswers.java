@@ -3,6 +3,7 @@ package zabra.peer.replica;
 import zabra.consensus.zab.ReplicaQuestions;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.Txn;
 import zabra.tree.EnsembleId;
 import zabra.tree.prepare.DigestForecast;
@@ -40,7 +41,8 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
     }
 
     @Override
-    public Comparison compareSnapshot(long committed, long lastLogged, boolean exact) {
+    public Comparison compareSnapshot(
+            long committed, long lastLogged, boolean exact, PastDigest past) {
         boolean localSessions = parts.sessions().options().localSessions();
         StateComparison comparison =
                 new StateComparison(
@@ -50,7 +52,9 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
                         lastLogged,
                         exact,
                         localSessions);
-        return new Comparison(comparison.difference(), comparison.containsOwn());
+        return new Comparison(
+                comparison.difference(),
+                comparison.containsOwn(parts.applier().loggedWrites(), past));
     }
 
     @Override

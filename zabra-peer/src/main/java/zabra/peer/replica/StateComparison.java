@@ -7,8 +7,10 @@ import java.util.function.Consumer;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 import zabra.tree.EnsembleId;
+import zabra.tree.Writes;
 import zabra.tree.ZnodeView;
 
 /**
@@ -25,7 +27,10 @@ final class StateComparison {
     private final ZnodeView view = new ZnodeView();
     private final long lastLogged;
     private final boolean exact;
-    private final boolean sameZnodes;
+    private final long ownZxid;
+
+    /** The digest of the received state itself. */
+    private final PastDigest present;
 
     /** Both histories must be the same up to here. */
     private final long shared;
@@ -53,10 +58,8 @@ final class StateComparison {
             boolean localSessions) {
         this.lastLogged = lastLogged;
         this.exact = exact;
-        sameZnodes =
-                own.lastZxid() == lastLogged
-                        && own.digest() != 0
-                        && own.digest() == received.digest();
+        ownZxid = own.lastZxid();
+        present = new PastDigest(received.lastZxid(), received.digest());
         // A leader proposes only after the history before its epoch is committed.
         reach = Zxid.of(Zxid.epoch(lastLogged), 0);
         reached(received.lastZxid());
@@ -92,10 +95,25 @@ final class StateComparison {
     }
 
     /**
-     * Whether the received state is known to follow from all changes that this server has logged.
+     * Whether the received state is known to follow from all writes that this server has logged.
+     *
+     * @param past the leader's word on an earlier digest. Later writes may have overwritten each
+     *     znode that would show the common history
      */
-    boolean containsOwn() {
-        return difference == null && (sameZnodes || (sameEpoch && reach >= lastLogged));
+    boolean containsOwn(LoggedWrites own, PastDigest past) {
+        if (own.last() == Writes.NONE) {
+            return true;
+        }
+        boolean sameZnodes = own.last() <= ownZxid && hasDigest(own, present);
+        // No digest covers the writes below /zookeeper, so the zxid must reach them.
+        boolean hadSameZnodes =
+                hasDigest(own, past) && own.last() <= past.zxid() && past.zxid() <= present.zxid();
+        return difference == null
+                && (sameZnodes || hadSameZnodes || (sameEpoch && reach >= own.last()));
+    }
+
+    private static boolean hasDigest(LoggedWrites own, PastDigest leaders) {
+        return own.digest() != 0 && own.digest() == leaders.digest();
     }
 
     private void reached(long zxid) {

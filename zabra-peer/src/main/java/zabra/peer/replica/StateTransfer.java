@@ -94,7 +94,8 @@ final class StateTransfer {
         if (reload) {
             expectTree();
         }
-        journal.perform(new DurableStep.Truncate(zxid, reload, savesCopy));
+        boolean dropsWrite = applier.loggedWrites().last() > zxid;
+        journal.perform(new DurableStep.Truncate(zxid, reload, savesCopy && dropsWrite));
     }
 
     void truncated(long zxid, StepResult outcome) {

@@ -32,6 +32,7 @@ import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 
 /**
@@ -377,9 +378,9 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
-    public long sendSnapshot(Link link) {
+    public long sendSnapshot(Link link, PastDigest past) {
         parts.stats().sentState();
-        ((PeerLink) link).sendSnapshot(parts.tree().image());
+        ((PeerLink) link).sendSnapshot(parts.tree().image(), past);
         return parts.tree().lastZxid();
     }
 

@@ -10,6 +10,7 @@ import zabra.peer.port.PeerEvents;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 
 /** Passes what the port to the other servers reports to the replica thread. Any thread. */
@@ -89,7 +90,7 @@ record ZabInbox(
     }
 
     @Override
-    public void located(PeerLink link, long found) {
-        replica.execute(() -> zab.onLocated(link, found));
+    public void located(PeerLink link, long found, PastDigest past) {
+        replica.execute(() -> zab.onLocated(link, found, past));
     }
 }

@@ -20,6 +20,7 @@ import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 
 /** Server 2 of three. {@code zabra-network} tests the same with sockets. */
@@ -219,6 +220,6 @@ class ElectionConnectionTest {
         public void closed(PeerLink link) {}
 
         @Override
-        public void located(PeerLink link, long found) {}
+        public void located(PeerLink link, long found, PastDigest past) {}
     }
 }

@@ -9,6 +9,7 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.TreeListener;
@@ -27,6 +28,11 @@ class StateComparisonTest {
 
         Writes epoch(long epoch) {
             zxid = Zxid.of(epoch, 0);
+            return this;
+        }
+
+        Writes later() {
+            millis++;
             return this;
         }
 
@@ -56,9 +62,53 @@ class StateComparisonTest {
     }
 
     private static String verdict(Writes own, Writes leader) {
+        return verdict(own, leader, PastDigest.UNKNOWN);
+    }
+
+    private static String verdict(Writes own, Writes leader, PastDigest past) {
         StateComparison comparison =
                 new StateComparison(own.tree, leader.tree, 0, own.zxid, true, false);
-        return comparison.difference().orElse(comparison.containsOwn() ? "contained" : "unknown");
+        boolean contained = comparison.containsOwn(LoggedWrites.of(own.tree, List.of()), past);
+        return comparison.difference().orElse(contained ? "contained" : "unknown");
+    }
+
+    private static PastDigest digestOf(Writes writes) {
+        return new PastDigest(writes.zxid, writes.tree.digest());
+    }
+
+    @Test
+    void theLeadersEarlierDigestShowsWritesThatWereOverwritten() {
+        Writes own = common().epoch(2).set("/a");
+        Writes leader = common().epoch(2).set("/a").set("/a");
+        assertThat(verdict(own, leader)).isEqualTo("unknown");
+        assertThat(verdict(own, leader, digestOf(own))).isEqualTo("contained");
+    }
+
+    @Test
+    void theEarlierDigestOfAnotherHistoryWithEqualZxidsShowsNothing() {
+        Writes own = common().epoch(2).set("/a");
+        Writes leader = common().epoch(2).later().set("/a");
+        PastDigest past = digestOf(leader);
+        assertThat(past.zxid()).isEqualTo(own.zxid);
+        assertThat(verdict(own, leader.set("/a"), past)).isEqualTo("unknown");
+    }
+
+    @Test
+    void anEarlierDigestMustReachTheLastWriteAndBelongToTheState() {
+        Writes own = common().create("/zookeeper/own");
+        assertThat(own.tree.digest()).isNotZero();
+        Writes leader = common().epoch(2).set("/a");
+        long digest = own.tree.digest();
+        assertThat(verdict(own, leader, new PastDigest(own.zxid - 1, digest))).isEqualTo("unknown");
+        assertThat(verdict(own, leader, new PastDigest(leader.zxid + 1, digest)))
+                .isEqualTo("unknown");
+    }
+
+    @Test
+    void theStateNeedNotReachTransactionsThatAreNoWrites() {
+        assertThat(verdict(refuse(common()), common().epoch(2).set("/a"))).isEqualTo("contained");
+        assertThat(verdict(refuse(new Writes(0)), new Writes(500).epoch(2).create("/a")))
+                .isEqualTo("contained");
     }
 
     @Test
@@ -126,7 +176,9 @@ class StateComparisonTest {
         assertThat(verdict(own, leader)).isEqualTo("contained");
         assertThat(
                         new StateComparison(own.tree, leader.tree, 0, own.zxid + 1, true, false)
-                                .containsOwn())
+                                .containsOwn(
+                                        new LoggedWrites(own.zxid + 1, own.tree.digest()),
+                                        PastDigest.UNKNOWN))
                 .isFalse();
     }
 
@@ -188,8 +240,8 @@ class StateComparisonTest {
                 .isEqualTo("unknown");
         assertThat(
                         verdict(
-                                refuse(new Writes(0).epoch(0)),
-                                refuse(new Writes(0).epoch(0)).create("/z")))
+                                new Writes(0).epoch(0).set("/"),
+                                new Writes(0).epoch(0).set("/").set("/")))
                 .isEqualTo("unknown");
     }
 

@@ -46,6 +46,7 @@ import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.txn.LongMessages;
 import zabra.protocol.txn.MembershipTxn;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.RequestRecord;
 
 /**
@@ -123,7 +124,7 @@ public final class QuorumCodec {
             case UpToDate m -> writeEmpty(out, PacketType.UP_TO_DATE, -1);
             case Diff m -> writeEmpty(out, PacketType.DIFF, m.zxid());
             case Trunc m -> writeEmpty(out, PacketType.TRUNC, m.zxid());
-            case Snap m -> writeEmpty(out, PacketType.SNAP, m.zxid());
+            case Snap m -> writeSnap(out, m);
             case LeaderInfo m -> writeLeaderInfo(out, m);
             case AckEpoch m -> writeInt(out, PacketType.ACK_EPOCH, m.lastZxid(), m.currentEpoch());
             case Prepare m ->
@@ -207,6 +208,21 @@ public final class QuorumCodec {
     /** No identities. */
     private static void end(JuteWriter out) {
         out.writeInt(-1);
+    }
+
+    private static void writeSnap(JuteWriter out, Snap snap) {
+        if (snap.past().equals(PastDigest.UNKNOWN)) {
+            writeEmpty(out, PacketType.SNAP, snap.zxid());
+            return;
+        }
+        head(out, PacketType.SNAP, snap.zxid()).writeInt(2 * Long.BYTES);
+        end(out.writeLong(snap.past().zxid()).writeLong(snap.past().digest()));
+    }
+
+    private static PastDigest pastDigest(JuteReader data) {
+        return data == null || data.remaining() < 2 * Long.BYTES
+                ? PastDigest.UNKNOWN
+                : new PastDigest(data.readLong(), data.readLong());
     }
 
     private static void writeEmpty(JuteWriter out, PacketType type, long zxid) {
@@ -319,7 +335,7 @@ public final class QuorumCodec {
             case UP_TO_DATE -> new UpToDate();
             case DIFF -> new Diff(zxid);
             case TRUNC -> new Trunc(zxid);
-            case SNAP -> new Snap(zxid);
+            case SNAP -> new Snap(zxid, pastDigest(data));
             case OBSERVER_INFO -> new ObserverInfo(Zxid.epoch(zxid), LearnerInfo.read(data));
             case LEADER_INFO -> {
                 int protocolVersion = need(data, type).readInt();

@@ -7,6 +7,7 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.RequestRecord;
 
 /**
@@ -104,8 +105,15 @@ public sealed interface QuorumMessage {
      * A whole state follows as raw bytes, behind this message: a snapshot's body, and a signature.
      *
      * @param zxid the last transaction that is certainly inside
+     * @param past only between servers of Zabra: the leader's digest at the end of the learner's
+     *     history, or at the leader's last transaction before that end. Older releases ignore it
      */
-    record Snap(long zxid) implements QuorumMessage {}
+    record Snap(long zxid, PastDigest past) implements QuorumMessage {
+        /** As ZooKeeper sends it. */
+        public Snap(long zxid) {
+            this(zxid, PastDigest.UNKNOWN);
+        }
+    }
 
     /**
      * All that belongs to the epoch's initial history was sent.

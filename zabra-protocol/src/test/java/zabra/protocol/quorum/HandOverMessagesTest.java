@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.txn.PastDigest;
 
 /** The messages of servers that stop in good order, which ZooKeeper does not know. */
 final class HandOverMessagesTest {
@@ -32,6 +33,7 @@ final class HandOverMessagesTest {
                 new QuorumMessage.Leaving(),
                 new QuorumMessage.Heartbeats(100),
                 new QuorumMessage.Lease(7),
+                new QuorumMessage.Snap(9, new PastDigest(4, -5)),
                 new QuorumMessage.Checksum(0x1_0000_0002L, -5));
     }
 

@@ -1,5 +1,6 @@
 package zabra.simulator.check;
 
+import java.util.NavigableMap;
 import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
@@ -36,6 +37,14 @@ public interface Check {
 
     /** A member truncates its log after {@code zxid}, or installs a snapshot of {@code zxid}. */
     default void cutting(Ledger ledger, long zxid) {}
+
+    /**
+     * A member has replaced its history, which the ledger still has.
+     *
+     * @param byState whether it has installed a state; otherwise it has truncated its log
+     */
+    default void replaced(
+            Ledger own, NavigableMap<Long, byte[]> next, boolean byState, boolean savedCopy) {}
 
     /** A member without data has heard that no voter has any, and votes from now on. */
     default void beginsEmpty() {}

@@ -29,6 +29,7 @@ public final class Checks {
     private boolean loginRequired;
     private final History history;
     private final LastCopyStays lastCopy = new LastCopyStays(counts);
+    private final CopiesAreNeeded copies = new CopiesAreNeeded(counts);
     private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
     private final List<Check> all = new ArrayList<>();
 
@@ -94,6 +95,7 @@ public final class Checks {
             all.add(new OneLeaderPerEpoch(counts));
             all.add(new LeadersHoldHistory(history, electorate, ledgers, counts));
             all.add(new OrderedCommits(counts));
+            all.add(copies);
         }
         if (ensemble && leases) {
             all.add(new DisconnectedBeforeExpiry(counts));
@@ -141,6 +143,10 @@ public final class Checks {
 
     public LastCopyStays lastCopy() {
         return lastCopy;
+    }
+
+    public CopiesAreNeeded copies() {
+        return copies;
     }
 
     /** The last transaction with a digest that is committed and on that server's disk. */
@@ -323,8 +329,10 @@ public final class Checks {
         ledger.durable = ledger.durableBeforeCut;
     }
 
-    public void truncated(String server, long zxid) {
+    public void truncated(String server, long zxid, boolean savedCopy) {
         Ledger ledger = ledger(server);
+        all.forEach(
+                check -> check.replaced(ledger, ledger.log.headMap(zxid, true), false, savedCopy));
         ledger.after(zxid).clear();
         if (!ledger.holds(zxid)) {
             ledger.log.putAll(upTo(zxid));
@@ -333,9 +341,10 @@ public final class Checks {
         all.forEach(check -> check.changed(ledger));
     }
 
-    public void installed(String server, long zxid) {
+    public void installed(String server, long zxid, boolean savedCopy) {
         Ledger ledger = ledger(server);
         NavigableMap<Long, byte[]> state = upTo(zxid);
+        all.forEach(check -> check.replaced(ledger, state, true, savedCopy));
         ledger.log.clear();
         ledger.log.putAll(state);
         ledger.shown = zxid;

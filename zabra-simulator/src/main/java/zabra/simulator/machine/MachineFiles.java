@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
@@ -91,6 +92,13 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
                         Comparator.comparingLong(
                                 file -> Long.parseLong(file.split("\\.", -1)[1], 16)))
                 .toList();
+    }
+
+    /** Whether a log, or a snapshot that is not compressed, begins at that zxid or before it. */
+    boolean reachBackTo(long zxid) {
+        return Stream.concat(data.list().stream(), log.list().stream())
+                .filter(file -> file.matches("(log|snapshot)\\.[0-9a-f]+"))
+                .anyMatch(file -> Long.parseLong(file.split("\\.", -1)[1], 16) <= zxid);
     }
 
     /** The length without the zeros at the end, which a log writes ahead. */

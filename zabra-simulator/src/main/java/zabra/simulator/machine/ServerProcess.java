@@ -506,18 +506,18 @@ final class ServerProcess {
             case DurableStep.AcceptedEpoch _, DurableStep.CurrentEpoch _ ->
                     checks.epochs(
                             name, machine.acceptedEpoch(), machine.epochOnDisk("currentEpoch"));
-            case DurableStep.Truncate(long zxid, boolean reload, _) -> {
+            case DurableStep.Truncate(long zxid, boolean reload, boolean savesCopy) -> {
                 if (outcome.done()) {
                     durable = zxid;
-                    checks.truncated(name, zxid);
+                    checks.truncated(name, zxid, savesCopy);
                     checks.took(reload ? RareBranch.TRUNCATION_WITH_RELOAD : RareBranch.TRUNCATION);
                 } else {
                     checks.notCut(name);
                 }
             }
-            case DurableStep.Install(long zxid, _, _, _) -> {
+            case DurableStep.Install(long zxid, _, _, boolean containsOld) -> {
                 durable = zxid;
-                checks.installed(name, zxid);
+                checks.installed(name, zxid, !containsOld);
                 checks.took(RareBranch.SNAPSHOT_SYNC);
             }
         }

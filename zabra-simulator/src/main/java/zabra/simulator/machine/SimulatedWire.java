@@ -69,8 +69,19 @@ final class SimulatedWire implements Wire, Network.Receiver {
     private void transmit(MessagePiece piece) {
         QuorumMessage message = piece.message();
         machine.checks().sent(machine.name(), socket.remoteHost(), socket.connection(), message);
+        if (message instanceof QuorumMessage.Snap) {
+            machine.checks().copies().sendsState(socket.remoteHost(), this::hasDigestAt);
+        }
         machine.traceLazily(() -> text(message) + " to " + socket.remoteHost());
         socket.send(piece.bytes());
+    }
+
+    /** Whether this leader looks into its files, and they reach back to that zxid. */
+    private boolean hasDigestAt(long zxid) {
+        var files = new MachineFiles(machine.name(), machine.disk(), machine.logDisk());
+        return !machine.options().tuning().transfers().alwaysSnapshot()
+                && !machine.corruption().hasDecayed()
+                && files.reachBackTo(zxid);
     }
 
     /** A part of a state. */
@@ -158,7 +169,7 @@ final class SimulatedWire implements Wire, Network.Receiver {
             case QuorumMessage.NewLeader newLeader -> "NEWLEADER " + newLeader.epoch();
             case QuorumMessage.Diff(long zxid) -> "DIFF " + Zxid.toString(zxid);
             case QuorumMessage.Trunc(long zxid) -> "TRUNC " + Zxid.toString(zxid);
-            case QuorumMessage.Snap(long zxid) -> "SNAP " + Zxid.toString(zxid);
+            case QuorumMessage.Snap(long zxid, _) -> "SNAP " + Zxid.toString(zxid);
             case QuorumMessage.AckEpoch(long zxid, int epoch) ->
                     "ACKEPOCH " + Zxid.toString(zxid) + " of epoch " + epoch;
             case QuorumMessage.FollowerInfo info -> "FOLLOWERINFO " + info.acceptedEpoch();

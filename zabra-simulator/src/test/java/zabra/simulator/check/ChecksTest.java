@@ -14,13 +14,13 @@ class ChecksTest {
     void aStateMayHoldWhatItsSenderTruncatedMeanwhile() {
         checks.appending("s1", 1, new byte[1]);
         checks.appending("s1", 2, new byte[1]);
-        checks.truncated("s1", 1);
-        assertThatCode(() -> checks.installed("s2", 2)).doesNotThrowAnyException();
+        checks.truncated("s1", 1, false);
+        assertThatCode(() -> checks.installed("s2", 2, false)).doesNotThrowAnyException();
     }
 
     @Test
     void aStateHoldsNothingThatNobodyLogged() {
         checks.appending("s1", 1, new byte[1]);
-        assertThatThrownBy(() -> checks.installed("s2", 2)).isInstanceOf(Violation.class);
+        assertThatThrownBy(() -> checks.installed("s2", 2, false)).isInstanceOf(Violation.class);
     }
 }

@@ -10,6 +10,7 @@ import zabra.peer.ensemble.PeerLink;
 import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 
 /** What a network reports, one after the other, for a test that plays the replica. */
@@ -101,7 +102,7 @@ final class Reports implements EnsembleInbox {
     }
 
     @Override
-    public void located(PeerLink link, long found) {
+    public void located(PeerLink link, long found, PastDigest past) {
         throw new IllegalStateException("nothing was to be located: " + link);
     }
 }
