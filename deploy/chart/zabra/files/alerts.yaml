@@ -207,7 +207,7 @@ groups:
         keep_firing_for: 3m
         labels: {key: '{{ $labels.id | reReplaceAll "^capacity-" "" | reReplaceAll "-" "_" }}'}
         annotations:
-          summary: 'A volume of {{ or $labels.pod $labels.instance }} is nearly full. Enlarge it, or purge old files.'
+          summary: 'A volume of {{ or $labels.pod $labels.instance }} is too small for the snapshots and logs that the server must keep. Enlarge it, or move other files away.'
       # An alert ends when its severity changes. So the warning stays, and the critical alert joins it.
       - alert: ZabraCertificateExpiresSoon
         expr: max without (severity) (finding{job="zabra", id="capacity-certificate"})

@@ -340,7 +340,7 @@ final class FollowerTest {
         long to = Zxid.of(1, removed ? 1 : 2);
         leader.offer(2, false);
         leader.says(new Trunc(to));
-        assertThat(leader.steps).endsWith(new DurableStep.Truncate(to, removed, true));
+        assertThat(leader.steps).endsWith(new DurableStep.Truncate(to, removed, removed));
         assertThat(follower.peer.replica().lastZxid()).isEqualTo(to);
     }
 

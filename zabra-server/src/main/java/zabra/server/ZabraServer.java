@@ -178,7 +178,6 @@ public final class ZabraServer implements AutoCloseable {
             member = newMember(memory, lock, certificates, inputs);
         } else {
             member = null;
-            disks.beginAlone();
         }
         X509AuthProvider x509 =
                 new X509AuthProvider(config.auth().x509SuperUser(), config.auth().altNamePattern());
@@ -202,7 +201,7 @@ public final class ZabraServer implements AutoCloseable {
         listener = new ClientListener(loops, config.connections(), entrance, x509, sasl);
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
-        capacity = new CapacityMonitor(settings, peer, listener, certificates, clock);
+        capacity = new CapacityMonitor(settings, peer, listener, certificates, disks, clock);
         connected = newConnectedClients();
         memberProofs = newMemberProofs();
         forecast = newForecast(process);

@@ -28,6 +28,7 @@ import zabra.storage.FileSystemDisk;
 import zabra.storage.MembershipFiles;
 import zabra.storage.NewestLog;
 import zabra.storage.ReplacedData;
+import zabra.storage.Snapshots;
 
 /**
  * Each release has left a sample: the data directory of a voter after two epochs, and a backup of
@@ -124,7 +125,8 @@ class ReleasedMemberDataTest {
         FileSystemDisk disk = copyData("7d51370");
         FileSystemDisk home = new FileSystemDisk(copies, false);
         List<String> warnings = new ArrayList<>();
-        new ReplacedData(disk, disk, home, warnings::add, Runnable::run).finishLater();
+        new ReplacedData(new Snapshots(disk, disk, Snapshots.Compression.NONE), home, warnings::add)
+                .finishLater();
         assertThat(warnings)
                 .singleElement()
                 .asString()

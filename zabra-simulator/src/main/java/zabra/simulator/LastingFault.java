@@ -23,7 +23,7 @@ final class LastingFault {
         Machine any = dice.pick(machines);
         Machine victim = dice.oneIn(2) ? any : Nemesis.leaderOr(any, machines);
         List<Machine> others = machines.stream().filter(each -> each != victim).toList();
-        if (!dice.oneIn(3) || !(others.isEmpty() || manageAlone(others, victim))) {
+        if (!dice.oneIn(3) || !(victim.managesWithoutDataDisk() || manageAlone(others, victim))) {
             return;
         }
         switch (others.isEmpty() ? 0 : dice.between(0, 3)) {

@@ -290,7 +290,7 @@ public final class Simulation {
             return;
         }
         machines.forEach(Machine::start);
-        clients.forEach(SimulatedClient::start);
+        clients.forEach(client -> client.start(machineOptions.tuning().volumes().valueBytesMax()));
         if (pauses == null) {
             nemesis.start();
         } else {

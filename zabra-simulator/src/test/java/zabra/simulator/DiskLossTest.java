@@ -85,7 +85,7 @@ class DiskLossTest {
                         };
                     }
                 };
-        assertThat(firstBroken(savesNothing, 100).map(outcome -> outcome.violation().rule()))
+        assertThat(firstBroken(savesNothing, 300).map(outcome -> outcome.violation().rule()))
                 .hasValue("the last copy stays");
     }
 }

@@ -45,6 +45,12 @@ class ScenarioTest {
                 new TamperedLinks() {
                     private int acknowledgements;
 
+                    /** A second acknowledgement of NEWLEADER makes the leader close that link. */
+                    @Override
+                    public boolean neverHeals() {
+                        return true;
+                    }
+
                     @Override
                     void receiving(Tampered link, List<QuorumMessage> messages) {
                         for (QuorumMessage message : messages) {

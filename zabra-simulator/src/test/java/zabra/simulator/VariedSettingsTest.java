@@ -58,7 +58,12 @@ final class VariedSettingsTest {
                     entry(
                             "PrepareOptions.digest",
                             "the rules compare the servers by their digests"),
-                    entry("TreeOptions.digest", "the same"));
+                    entry("TreeOptions.digest", "the same"),
+                    entry("StartOptions.digests", "the same"),
+                    entry("TxnLogOptions.forceSync", "without syncs, a power failure loses writes"),
+                    entry("RecoveryOptions.trustEmpty", "an operator sets it for one start"),
+                    entry("RecoveryOptions.autocreate", "the operator of a seed draws it"),
+                    entry("RecoveryOptions.needsBothDirectories", "the same"));
 
     /** The values of each option, by its record and its name. */
     private static final Map<String, Set<Object>> VALUES = new TreeMap<>();
@@ -70,6 +75,7 @@ final class VariedSettingsTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             for (Machine machine : new Simulation(SimulationOptions.of(seed)).machines()) {
                 collect(machine.settings());
+                collect(machine.startOptions());
                 VALUES.computeIfAbsent("Tuning.shortRepliesWait", _ -> new HashSet<>())
                         .add(machine.options().tuning().shortRepliesWait());
             }

@@ -70,6 +70,21 @@ public class DelegatingDisk implements Disk {
     }
 
     @Override
+    public long totalBytes() {
+        return disk.totalBytes();
+    }
+
+    @Override
+    public Object volume() {
+        return disk.volume();
+    }
+
+    @Override
+    public boolean makeHole(String name, long from, long to) throws IOException {
+        return disk.makeHole(name, from, to);
+    }
+
+    @Override
     public String describe(String name) {
         return disk.describe(name);
     }

@@ -54,6 +54,25 @@ public interface Disk {
     /** Bytes that can still be written here. */
     long freeBytes() throws IOException;
 
+    /** The size of the volume; the largest number if that is unknown. */
+    default long totalBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Equal for two directories that take their room from one volume. */
+    default Object volume() {
+        return this;
+    }
+
+    /**
+     * Gives the room of whole blocks of a file back, so that they read as zeros. A sync of the file
+     * makes that durable. Returns false if this disk cannot do that, or if the file has a second
+     * name.
+     */
+    default boolean makeHole(String name, long from, long to) throws IOException {
+        return false;
+    }
+
     /** How people find the file, for messages; the directory for the empty name. */
     String describe(String name);
 }

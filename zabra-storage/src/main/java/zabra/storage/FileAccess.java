@@ -102,8 +102,12 @@ public final class FileAccess {
     }
 
     static boolean isSameDevice(Path one, Path other) throws IOException {
-        return !hasModes(one)
-                || Files.getAttribute(one, DEVICE).equals(Files.getAttribute(other, DEVICE));
+        return device(one).equals(device(other));
+    }
+
+    /** The same for all files of a system that does not tell their devices. */
+    static Object device(Path file) throws IOException {
+        return hasModes(file) ? Files.getAttribute(file, DEVICE) : DEVICE;
     }
 
     private static boolean hasModes(Path file) {

@@ -225,6 +225,8 @@ public final class FileSystemDisk implements Disk {
                             mode));
         } catch (AccessDeniedException e) {
             throw denied(describe(name));
+        } catch (FileSystemException e) {
+            throw NoRoomException.from(path(name), e.getReason(), e).orElse(e);
         }
     }
 
@@ -291,6 +293,34 @@ public final class FileSystemDisk implements Disk {
     }
 
     @Override
+    public long totalBytes() {
+        long total = new File(directory.toString()).getTotalSpace();
+        return total > 0 ? total : Long.MAX_VALUE;
+    }
+
+    @Override
+    public Object volume() {
+        try {
+            return FileAccess.device(directory);
+        } catch (IOException missing) {
+            return directory;
+        }
+    }
+
+    /**
+     * Makes the call also under a filter of system calls, because the server cannot go on
+     * otherwise.
+     */
+    @Override
+    public boolean makeHole(String name, long from, long to) throws IOException {
+        Optional<NativeFiles> calls = NativeFiles.link();
+        return calls.isPresent()
+                && !Files.isSymbolicLink(path(name))
+                && Files.getAttribute(path(name), "unix:nlink").equals(1)
+                && calls.get().makeHole(path(name), from, to);
+    }
+
+    @Override
     public String describe(String name) {
         return directory.resolve(name).toString();
     }
@@ -305,6 +335,10 @@ public final class FileSystemDisk implements Disk {
     /** The operating system says what went wrong, not with which file. */
     static IOException named(Path path, IOException e) {
         return new IOException(path + ": " + e.getMessage(), e);
+    }
+
+    private static IOException ofWrite(Path path, IOException e) {
+        return NoRoomException.from(path, e.getMessage(), e).orElseGet(() -> named(path, e));
     }
 
     /** An open file. Pieces bound the direct buffer that the JDK keeps per thread. */
@@ -340,7 +374,7 @@ public final class FileSystemDisk implements Disk {
                                     ByteBuffer.wrap(source, offset + done, piece), position + done);
                 }
             } catch (IOException e) {
-                throw named(path, e);
+                throw ofWrite(path, e);
             }
         }
 
@@ -352,7 +386,7 @@ public final class FileSystemDisk implements Disk {
                     at += channel.write(ZEROS.duplicate().limit(piece), at);
                 }
             } catch (IOException e) {
-                throw named(path, e);
+                throw ofWrite(path, e);
             }
         }
 
@@ -366,7 +400,7 @@ public final class FileSystemDisk implements Disk {
                     channel.write(ByteBuffer.wrap(new byte[1]), size - 1);
                 }
             } catch (IOException e) {
-                throw named(path, e);
+                throw ofWrite(path, e);
             }
         }
 

@@ -46,6 +46,7 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
     private final Disk disk;
     private final String name;
     private final Executor writer;
+    private final StorageThreads threads;
     private final Consumer<String> log;
 
     /** Weak, because the server may drop the tree without an installation. */
@@ -65,7 +66,14 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
     private long fileBytes;
     private OutputStream out = OutputStream.nullOutputStream();
 
-    IncomingSnapshot(Disk disk, String name, Object tree, Executor writer, Consumer<String> log) {
+    IncomingSnapshot(
+            Disk disk,
+            String name,
+            Object tree,
+            Executor writer,
+            StorageThreads threads,
+            Consumer<String> log) {
+        this.threads = threads;
         this.log = log;
         this.disk = disk;
         this.name = name;
@@ -122,6 +130,7 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
             return;
         }
         Write oldest = writes.remove();
+        threads.beforeWaitForWriter();
         waitMillisLeft += WAIT_MILLIS_PER_BUFFER;
         while (!isDoneInAMillisecond(oldest.done)) {
             if (--waitMillisLeft <= 0) {
@@ -176,6 +185,7 @@ final class IncomingSnapshot implements StateInput.TakenBytes {
 
     /** Throws what a task has thrown because of a bug. */
     private void awaitTasks() {
+        threads.beforeWaitForWriter();
         try {
             lastTask.join();
         } catch (CompletionException e) {

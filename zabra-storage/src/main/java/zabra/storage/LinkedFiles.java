@@ -6,8 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.storage.BeforeRemoval.ShortenedLog;
 
 /**
@@ -85,6 +88,61 @@ final class LinkedFiles {
                 : StorageNames.looksLikeLog(name);
     }
 
+    /** The names of the files that have a link in this directory. Deleting those frees no room. */
+    static Set<String> originals(Disk disk) throws IOException {
+        return disk.list().stream()
+                .map(NAME::matcher)
+                .filter(Matcher::matches)
+                .map(name -> name.group(2))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the links would lose bytes if that log is shortened. */
+    boolean needs(ShortenedLog log) throws IOException {
+        if (!areNeeded() || !logs.exists(prefix + log.file())) {
+            return false;
+        }
+        return contents()
+                .shortened()
+                .filter(own -> own.file().equals(log.file()) && own.end() <= log.end())
+                .isEmpty();
+    }
+
+    /**
+     * Deletes the links that the copy does not need: the snapshots before the newest intact one,
+     * and their logs. The room for the copy may have to come from those files.
+     */
+    void releaseOlderFiles() throws IOException {
+        Data data = open();
+        StorageNames.Named base =
+                new SnapshotSearch(data.snapshots())
+                        .newest(each ->
+                                SnapshotReader.read(
+                                        data.snapshots(), each.name(), new EmptyVisitor()));
+        if (base == null) {
+            return;
+        }
+        List<StorageNames.Named> oldLogs = new ArrayList<>(StorageNames.logs(data.logs()));
+        oldLogs.removeAll(OverlappingLogs.in(data.logs()).from(base.zxid()));
+        for (StorageNames.Named snapshot : StorageNames.snapshots(data.snapshots())) {
+            if (snapshot.zxid() < base.zxid()) {
+                snapshots.delete(prefix + snapshot.name());
+            }
+        }
+        // A snapshot must not outlive its logs.
+        snapshots.syncDirectory();
+        for (StorageNames.Named log : oldLogs) {
+            logs.delete(prefix + log.name());
+        }
+    }
+
+    private Contents contents() throws IOException {
+        try (DiskFile list = snapshots.openForRead(prefix + LIST)) {
+            byte[] text = DiskFileStreams.input(list).readAllBytes();
+            return Contents.parse(new String(text, StandardCharsets.UTF_8));
+        }
+    }
+
     long number() {
         return number;
     }
@@ -148,18 +206,39 @@ final class LinkedFiles {
      * @throws StorageException if a file is missing, or the list is damaged
      */
     Data open() throws IOException {
-        Contents contents;
-        try (DiskFile list = snapshots.openForRead(prefix + LIST)) {
-            byte[] text = DiskFileStreams.input(list).readAllBytes();
-            contents = Contents.parse(new String(text, StandardCharsets.UTF_8));
-        }
-        for (String name : contents.files()) {
-            require(diskOf(name), name);
-        }
+        Contents listed = contents();
+        Contents contents = new Contents(listed.why(), listed.shortened(), unreleased(listed));
         if (contents.shortened().isPresent()) {
             require(logs, TAIL);
         }
         return new Data(contents.why(), new View(snapshots, contents), new View(logs, contents));
+    }
+
+    /**
+     * The list stays as it is when older links go, because a new list would need room. The newest
+     * snapshot must be there, and all logs of the oldest snapshot that is left.
+     */
+    private List<String> unreleased(Contents listed) throws IOException {
+        Disk names = new View(snapshots, listed);
+        List<String> present = new ArrayList<>();
+        for (String name : listed.files()) {
+            if (diskOf(name).exists(prefix + name)) {
+                present.add(name);
+            }
+        }
+        List<StorageNames.Named> states = StorageNames.snapshots(names);
+        long oldest = -1;
+        for (StorageNames.Named snapshot : states) {
+            if (snapshot.equals(states.getFirst()) || present.contains(snapshot.name())) {
+                require(snapshots, snapshot.name());
+                oldest = snapshot.zxid();
+            }
+        }
+        OverlappingLogs all = OverlappingLogs.in(names);
+        for (StorageNames.Named log : all.files().subList(all.byName(oldest), all.files().size())) {
+            require(logs, log.name());
+        }
+        return present;
     }
 
     private void require(Disk disk, String name) throws IOException {

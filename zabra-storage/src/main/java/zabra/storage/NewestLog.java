@@ -167,10 +167,17 @@ public final class NewestLog {
 
     /**
      * Whether Zabra has written the newest snapshot. ZooKeeper records none, so this is false after
-     * the way back, from ZooKeeper's first snapshot on.
+     * the way back, from ZooKeeper's first snapshot on. Without any snapshot, the newest log
+     * decides.
      */
-    public static boolean hasNewestSnapshot(Disk snapshots) throws IOException {
+    public static boolean hasZabraWrittenLast(Disk snapshots, Disk logs) throws IOException {
         List<StorageNames.Named> states = StorageNames.snapshots(snapshots);
+        List<StorageNames.Named> files = states.isEmpty() ? files(logs) : List.of();
+        if (!files.isEmpty()) {
+            try (TxnLogReader reader = new TxnLogReader(logs, files.getLast().name())) {
+                return reader.isMarked();
+            }
+        }
         return text(snapshots)
                 .flatMap(Recorded::parse)
                 .filter(recorded ->

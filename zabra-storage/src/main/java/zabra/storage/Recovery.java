@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
@@ -106,6 +107,18 @@ public final class Recovery {
      */
     public Recovered recover(Target target) throws IOException {
         prepare();
+        Recovered recovered = read(target, isInitializeAllowed());
+        removeInitialize();
+        return recovered;
+    }
+
+    /** The steps of {@link #recover} before any data is read. */
+    public void prepare() throws IOException {
+        checkPlaces();
+        removeLeftovers(snapshots);
+        removeLeftovers(logs);
+        DamagedData.refuseUnfinished(snapshots);
+        StateInstallation.complete(snapshots, logs);
         if (options.needsBothDirectories()) {
             refuseLostSnapshots();
             Optional<StorageException> loss = NewestLog.findLoss(snapshots, logs);
@@ -113,18 +126,6 @@ public final class Recovery {
                 throw loss.get();
             }
         }
-        Recovered recovered = read(target, isInitializeAllowed());
-        removeInitialize();
-        return recovered;
-    }
-
-    /** The steps before any data is read. */
-    void prepare() throws IOException {
-        checkPlaces();
-        removeLeftovers(snapshots);
-        removeLeftovers(logs);
-        DamagedData.refuseUnfinished(snapshots);
-        StateInstallation.complete(snapshots, logs);
     }
 
     /** Even with its whole log, such a member has forgotten which epochs it has accepted. */
@@ -197,8 +198,12 @@ public final class Recovery {
         boolean removed = false;
         for (String name : disk.list()) {
             if (StorageNames.isLeftover(name)) {
-                disk.delete(name);
-                removed = true;
+                try {
+                    disk.delete(name);
+                    removed = true;
+                } catch (NoSuchFileException e) {
+                    // This is a trial, and the running server has finished the file.
+                }
             }
         }
         if (removed) {

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,8 +19,8 @@ import zabra.storage.BeforeRemoval.ShortenedLog;
  * <p>Each copy is a {@link Backup} named {@code replaced-NUMBER-zxid-ZXID-znodes-COUNT.zip}. It
  * gets this name only when it is complete and durable.
  *
- * <p>The ensemble may be waiting for this server. So {@link #save} only makes {@link LinkedFiles},
- * and another thread writes the copy. Thread-safe.
+ * <p>The ensemble may be waiting for this server. So {@link #saveBefore} only makes {@link
+ * LinkedFiles}, and another thread writes the copy. Thread-safe.
  */
 public final class ReplacedData {
     /** A server keeps at most this many copies. */
@@ -42,19 +42,23 @@ public final class ReplacedData {
     private final Disk snapshots;
     private final Disk logs;
     private final Disk home;
+    private final DiskRoom room;
     private final Consumer<String> warnings;
-    private final Executor background;
+    private final StorageThreads threads;
+
+    /** Held while links or copies are made. It comes before the lock of the {@link Snapshots}. */
+    private final Lock lock;
 
     /**
      * @param home where the copies are: the dataDir, so that they outlive its {@code version-2}
      * @param warnings gets a line for each copy that is saved or deleted
-     * @param background writes the copies
      */
-    public ReplacedData(
-            Disk snapshots, Disk logs, Disk home, Consumer<String> warnings, Executor background) {
-        this.background = background;
-        this.snapshots = snapshots;
-        this.logs = logs;
+    public ReplacedData(Snapshots files, Disk home, Consumer<String> warnings) {
+        room = files.room();
+        threads = files.threads();
+        lock = threads.newLock("the saved copies");
+        snapshots = files.directory();
+        logs = files.logDirectory();
         this.home = home;
         this.warnings = warnings;
     }
@@ -91,33 +95,86 @@ public final class ReplacedData {
         return LinkedFiles.belongsToLogs(name);
     }
 
+    /** Removes data, and runs the given step first. */
+    @FunctionalInterface
+    public interface Removal<T> {
+        T run(BeforeRemoval before) throws IOException;
+    }
+
     /**
-     * Saves the data, unless it has no transaction. The log must not be written meanwhile. If this
-     * method throws, the caller must leave the data as it is. Call {@link #finishLater} after the
-     * removal.
+     * Runs the removal, and saves the data before it, unless the data has no transaction. The log
+     * must not be written meanwhile. If the data cannot be saved, it stays as it is. Call {@link
+     * #finishLater} afterwards.
      *
      * <p>The time grows with the data only if an earlier copy is unfinished, or if the file system
      * has no hard links.
      *
      * @param why what is about to happen to the data, for the log; one line
      */
-    public synchronized void save(String why, Optional<ShortenedLog> shortened) throws IOException {
+    public <T> T saveBefore(String why, Removal<T> removal) throws IOException {
+        lock.lock();
+        try {
+            failingAs(why, this::finishOrSetAside);
+            return removal.run(shortened -> failingAs(why, () -> save(why, shortened)));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Runs a removal that needs no copy. An unfinished copy keeps the logs that it needs. */
+    public <T> T withoutCopy(String why, Removal<T> removal) throws IOException {
+        if (!isUnfinished(snapshots)) {
+            return removal.run(_ -> {});
+        }
+        lock.lock();
+        try {
+            failingAs(why, this::finishOrSetAside);
+            return removal.run(shortened -> failingAs(why, () -> protectUnfinished(shortened)));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private interface Saving {
+        void run() throws IOException;
+    }
+
+    private static void failingAs(String why, Saving saving) throws IOException {
         String failed = why + ", but the server cannot save its data first: ";
         try {
-            // The removal could shorten a log that the earlier copy needs.
-            finishOrSetAside();
-            if (isEmpty()) {
-                return;
-            }
-            long number = lastNumber() + 1;
-            if (!new LinkedFiles(snapshots, logs, number).create(why, shortened)) {
-                write(new LinkedFiles.Data(why, snapshots, logs), number);
-                deleteSurplus();
-            }
+            saving.run();
         } catch (IOException e) {
             throw new IOException(failed + e.getMessage(), e);
         } catch (StorageException e) {
             throw new StorageException(e.kind(), failed + e.getMessage(), e);
+        }
+    }
+
+    private void protectUnfinished(Optional<ShortenedLog> shortened) throws IOException {
+        for (long earlier : LinkedFiles.numbers(snapshots)) {
+            LinkedFiles linked = new LinkedFiles(snapshots, logs, earlier);
+            // An attempt that has lacked room may have left links.
+            linked.deleteIfUnused();
+            if (shortened.isPresent() && linked.needs(shortened.get())) {
+                throw new NoRoomException(
+                        "an earlier saved copy still needs this log, and the disk has no room to"
+                                + " finish that copy",
+                        false,
+                        null);
+            }
+        }
+    }
+
+    /** The caller may hold the lock of the snapshots, so this writes to the plain disks. */
+    private void save(String why, Optional<ShortenedLog> shortened) throws IOException {
+        protectUnfinished(shortened);
+        if (isEmpty()) {
+            return;
+        }
+        long number = lastNumber() + 1;
+        if (!new LinkedFiles(snapshots, logs, number).create(why, shortened)) {
+            write(new LinkedFiles.Data(why, snapshots, logs), number, home);
+            deleteSurplus();
         }
     }
 
@@ -126,7 +183,7 @@ public final class ReplacedData {
      * failure the links stay, because a volume may only be full or unmounted.
      */
     public void finishLater() {
-        background.execute(() -> {
+        threads.inBackground(() -> {
             try {
                 finish();
             } catch (IOException | StorageException e) {
@@ -142,17 +199,28 @@ public final class ReplacedData {
         });
     }
 
-    private synchronized void finish() throws IOException {
-        for (long number : LinkedFiles.numbers(snapshots)) {
-            finish(new LinkedFiles(snapshots, logs, number));
+    private void finish() throws IOException {
+        lock.lock();
+        try {
+            for (long number : LinkedFiles.numbers(snapshots)) {
+                finish(new LinkedFiles(snapshots, logs, number));
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     private void finishOrSetAside() throws IOException {
-        for (long number : LinkedFiles.numbers(snapshots)) {
+        List<Long> numbers = LinkedFiles.numbers(snapshots);
+        for (long number : numbers) {
             LinkedFiles linked = new LinkedFiles(snapshots, logs, number);
             try {
                 finish(linked);
+            } catch (NoRoomException e) {
+                // The links keep the data until there is room.
+                if (numbers.size() >= COPIES_MAX) {
+                    throw e;
+                }
             } catch (StorageException e) {
                 warnings.accept(
                         "The server cannot finish a saved copy: "
@@ -168,11 +236,14 @@ public final class ReplacedData {
     private void finish(LinkedFiles linked) throws IOException {
         if (linked.areNeeded()) {
             // An existing copy with this number may have other data, as after a restore.
-            write(linked.open(), linked.number());
+            linked.releaseOlderFiles();
+            room.filesChanged();
+            write(linked.open(), linked.number(), room.forLargeFiles(home));
             deleteSurplus();
             linked.release();
         }
         linked.deleteIfUnused();
+        room.filesChanged();
     }
 
     private long lastNumber() throws IOException {
@@ -195,10 +266,10 @@ public final class ReplacedData {
         return true;
     }
 
-    private void write(LinkedFiles.Data data, long number) throws IOException {
+    private void write(LinkedFiles.Data data, long number, Disk target) throws IOException {
         ZnodeCounter znodes = new ZnodeCounter();
         Backup.Summary summary;
-        try (DiskFile file = home.openClosedToOthers(TEMPORARY)) {
+        try (DiskFile file = target.openClosedToOthers(TEMPORARY)) {
             file.truncate(0);
             summary =
                     Backup.writeQuickly(

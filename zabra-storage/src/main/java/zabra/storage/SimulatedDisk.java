@@ -3,6 +3,8 @@ package zabra.storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +32,9 @@ public final class SimulatedDisk implements Disk {
     private long failAt = Long.MAX_VALUE;
     private boolean failOnce;
     private long capacity = Long.MAX_VALUE;
+    private long sizeBytes = Long.MAX_VALUE;
+    private int filesMax = Integer.MAX_VALUE;
+    private long quotaBytes = Long.MAX_VALUE;
     private long syncs;
     private long countings;
 
@@ -57,15 +62,22 @@ public final class SimulatedDisk implements Disk {
         byte[] bytes = new byte[0];
         long size;
 
+        /** The sectors that take room. The others are holes. */
+        BitSet sectors = new BitSet();
+
         Content copy() {
             Content copy = new Content();
             copy.bytes = bytes.clone();
             copy.size = size;
+            copy.sectors = (BitSet) sectors.clone();
             return copy;
         }
 
         void write(long position, byte[] source, int offset, int length) {
             size = Math.max(size, position + length);
+            if (length > 0) {
+                sectors.set(sector(position), sector(position + length - 1) + 1);
+            }
             int useful = length;
             while (useful >= ZEROS.length
                     && position + useful - ZEROS.length >= bytes.length
@@ -98,6 +110,38 @@ public final class SimulatedDisk implements Disk {
                 bytes = Arrays.copyOf(bytes, (int) newSize);
             }
             size = newSize;
+            int kept = sector(newSize + SECTOR - 1);
+            sectors.clear(kept, Math.max(kept, sectors.length()));
+        }
+
+        /** How many of these bytes fit if so many new sectors are free. */
+        int fitting(long position, int length, long freeSectors) {
+            long left = freeSectors;
+            for (int at = sectors.nextClearBit(sector(position));
+                    (long) at * SECTOR < position + length;
+                    at = sectors.nextClearBit(at + 1)) {
+                if (left-- <= 0) {
+                    return Math.clamp((long) at * SECTOR - position, 0, length);
+                }
+            }
+            return length;
+        }
+
+        void makeHole(long from, long to) {
+            Arrays.fill(
+                    bytes,
+                    (int) Math.min(from, bytes.length),
+                    (int) Math.min(to, bytes.length),
+                    (byte) 0);
+            sectors.clear(sector(from + SECTOR - 1), sector(to));
+        }
+
+        long usedBytes() {
+            return (long) sectors.cardinality() * SECTOR;
+        }
+
+        static int sector(long position) {
+            return Math.toIntExact(position / SECTOR);
         }
 
         void apply(Change change) {
@@ -139,7 +183,28 @@ public final class SimulatedDisk implements Disk {
         capacity = Long.MAX_VALUE;
     }
 
-    /** All files together hold at most this many bytes. */
+    /** The size of the volume, which no fault changes. */
+    public synchronized void setSize(long bytes, int files) {
+        sizeBytes = bytes;
+        filesMax = files;
+    }
+
+    /** A limit like {@link #setSize}, which the free space does not show. */
+    public synchronized void setQuota(long bytes) {
+        quotaBytes = bytes;
+    }
+
+    /** Whether {@link #setCapacity} is in force. */
+    public synchronized boolean isFilled() {
+        return capacity != Long.MAX_VALUE;
+    }
+
+    /** The room that a file takes, in whole sectors and without its holes. */
+    public synchronized long usedBytes(String name) {
+        return names.get(name).current.usedBytes();
+    }
+
+    /** Another program fills the disk: until it heals, all files hold at most this many bytes. */
     public synchronized void setCapacity(long bytes) {
         capacity = bytes;
     }
@@ -256,16 +321,20 @@ public final class SimulatedDisk implements Disk {
         Inode inode = names.get(name);
         if (inode == null) {
             step("create " + name);
+            if (filesMax != Integer.MAX_VALUE
+                    && names.values().stream().distinct().count() >= filesMax) {
+                throw noRoom(name, false);
+            }
             inode = new Inode();
             inode.modified = ++clockMillis;
             changeName(new NameChange(name, inode, null));
         }
-        return new OpenFile(inode, generation, true);
+        return new OpenFile(name, inode, generation, true);
     }
 
     @Override
     public synchronized DiskFile openForRead(String name) throws IOException {
-        return new OpenFile(existing(name), generation, false);
+        return new OpenFile(name, existing(name), generation, false);
     }
 
     @Override
@@ -301,7 +370,32 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public synchronized long freeBytes() {
-        return Math.max(0, capacity - used());
+        return Math.max(0, Math.min(sizeBytes, capacity) - used());
+    }
+
+    @Override
+    public synchronized long totalBytes() {
+        return sizeBytes;
+    }
+
+    /** The hole is durable at once, which is the worst that a crash can do. */
+    @Override
+    public synchronized boolean makeHole(String name, long from, long to) throws IOException {
+        Inode inode = existing(name);
+        if (Collections.frequency(names.values(), inode) > 1) {
+            return false;
+        }
+        step("make a hole in " + name);
+        inode.current.makeHole(from, to);
+        inode.durable.makeHole(from, to);
+        return true;
+    }
+
+    private NoRoomException noRoom(String name, boolean quota) {
+        return new NoRoomException(
+                describe(name) + (quota ? ": Disk quota exceeded" : ": No space left on device"),
+                quota,
+                null);
     }
 
     @Override
@@ -342,7 +436,7 @@ public final class SimulatedDisk implements Disk {
         long used = 0;
         countings++;
         for (Inode inode : names.values()) {
-            used += inode.counted == countings ? 0 : inode.current.size;
+            used += inode.counted == countings ? 0 : inode.current.usedBytes();
             inode.counted = countings;
         }
         return used;
@@ -363,12 +457,14 @@ public final class SimulatedDisk implements Disk {
     }
 
     private final class OpenFile implements DiskFile {
+        private final String name;
         private final Inode inode;
         private final long born;
         private final boolean writable;
         private boolean closed;
 
-        OpenFile(Inode inode, long born, boolean writable) {
+        OpenFile(String name, Inode inode, long born, boolean writable) {
+            this.name = name;
             this.inode = inode;
             this.born = born;
             this.writable = writable;
@@ -399,11 +495,12 @@ public final class SimulatedDisk implements Disk {
         public void write(long position, byte[] source, int offset, int length) throws IOException {
             synchronized (SimulatedDisk.this) {
                 checkWritable();
-                long grown = Math.max(0, position + length - inode.current.size);
-                int accepted = length;
-                if (grown > 0 && grown > capacity - used()) {
-                    accepted = (int) Math.max(0, length - (grown - Math.max(0, freeBytes())));
-                }
+                long limit = Math.min(Math.min(sizeBytes, capacity), quotaBytes);
+                int accepted =
+                        limit == Long.MAX_VALUE
+                                ? length
+                                : inode.current.fitting(
+                                        position, length, (limit - used()) / SECTOR);
                 boolean fails = operations >= failAt;
                 if (fails) {
                     accepted = Math.min(accepted, length / 2);
@@ -415,7 +512,7 @@ public final class SimulatedDisk implements Disk {
                                 0));
                 step("write");
                 if (accepted < length) {
-                    throw new IOException("No space left on device");
+                    throw noRoom(name, limit == quotaBytes);
                 }
             }
         }
@@ -431,9 +528,7 @@ public final class SimulatedDisk implements Disk {
             synchronized (SimulatedDisk.this) {
                 checkWritable();
                 step("truncate");
-                if (size - inode.current.size > capacity - used()) {
-                    throw new IOException("No space left on device");
-                }
+
                 keep(new Change(0, null, size));
             }
         }

@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.zip.GZIPOutputStream;
 import org.xerial.snappy.SnappyOutputStream;
 import zabra.protocol.snapshot.EmptyVisitor;
@@ -61,7 +61,9 @@ public final class Snapshots {
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
     /** Held while files of final names come and go. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Lock lock;
+
+    private final StorageThreads threads;
 
     /** Where the ranges begin that somebody reads: under the lock. */
     private final List<Long> held = new ArrayList<>();
@@ -79,7 +81,7 @@ public final class Snapshots {
     private final AtomicLong transfers = new AtomicLong();
 
     /** The last log file that was begun in this generation and this process; null for none. */
-    private volatile LogStart newestLog;
+    private final AtomicReference<LogStart> newestLog = new AtomicReference<>();
 
     /** Gets a line when the damaged files are set aside; null if there are none. */
     private volatile Consumer<String> repair;
@@ -93,11 +95,35 @@ public final class Snapshots {
      * @param digests false where the tree keeps no digest: the snapshot then says so
      */
     public Snapshots(Disk snapshots, Disk logs, Compression compression, boolean digests) {
+        this(snapshots, logs, compression, digests, StorageThreads.CALLER);
+    }
+
+    /** The same for a server. */
+    public Snapshots(
+            Disk snapshots,
+            Disk logs,
+            Compression compression,
+            boolean digests,
+            StorageThreads threads) {
+        this.threads = threads;
+        lock = threads.newLock("the snapshots");
         this.snapshots = snapshots;
         this.logs = logs;
         this.compression = compression;
         this.digests = digests;
-        room = new DiskRoom(this, snapshots);
+        room = new DiskRoom(this, snapshots, logs, threads);
+    }
+
+    Disk directory() {
+        return snapshots;
+    }
+
+    Disk logDirectory() {
+        return logs;
+    }
+
+    StorageThreads threads() {
+        return threads;
     }
 
     /** What deletes old files when a disk runs short. */
@@ -163,6 +189,7 @@ public final class Snapshots {
         } finally {
             if (written == null) {
                 removeQuietly(name + StorageNames.TMP_SUFFIX);
+                room.log().plan();
             }
         }
     }
@@ -187,11 +214,14 @@ public final class Snapshots {
                     if (shown == generation.get() && repair == null) {
                         snapshots.rename(temporary, name);
                         snapshots.syncDirectory();
-                        NewestLog.advance(snapshots, Optional.ofNullable(newestLog), false);
+                        NewestLog.advance(snapshots, Optional.ofNullable(newestLog.get()), false);
                         done = true;
                     }
                 } finally {
                     lock.unlock();
+                }
+                if (done) {
+                    planAfter(size);
                 }
                 return done ? size : -1;
             } finally {
@@ -202,6 +232,25 @@ public final class Snapshots {
         }
     }
 
+    private void planAfter(long snapshotBytes) {
+        if (compression != Compression.NONE) {
+            room.log().packed(snapshotBytes);
+        }
+        room.afterSnapshot();
+    }
+
+    /** A start has loaded a tree of this size. From now on, the room may delete files. */
+    public void loaded(long treeBytes, Optional<DiskRoom.Options> options) throws IOException {
+        room.log().setTreeBytes(treeBytes);
+        for (StorageNames.Named newest :
+                StorageNames.snapshots(snapshots).stream().limit(1).toList()) {
+            if (compression != Compression.NONE && newest.zxid() > 0) {
+                room.log().packed(snapshots.size(newest.name()));
+            }
+        }
+        room.change(options);
+    }
+
     /**
      * Keeps the {@link NewestLog} up to date. Only the first log file is recorded at once. A later
      * one is recorded with the next snapshot, so that writes do not wait for the disk of the
@@ -209,17 +258,20 @@ public final class Snapshots {
      */
     public LogStart.Listener logListener(RecoveryOptions options) {
         return log -> {
-            boolean first = newestLog == null;
-            newestLog = log;
-            if (first) {
-                lock.lock();
-                try {
-                    NewestLog.advance(snapshots, Optional.of(log), options.needsBothDirectories());
-                } finally {
-                    lock.unlock();
-                }
+            if (newestLog.getAndSet(log) == null) {
+                room.withRoom(() -> record(log, options.needsBothDirectories()));
             }
         };
+    }
+
+    private boolean record(LogStart log, boolean required) throws IOException {
+        lock.lock();
+        try {
+            NewestLog.advance(snapshots, Optional.of(log), required);
+            return true;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -241,11 +293,16 @@ public final class Snapshots {
     }
 
     private boolean truncate(Truncating step) throws IOException {
+        return room.withRoom(() -> truncateLocked(step));
+    }
+
+    private boolean truncateLocked(Truncating step) throws IOException {
         lock.lock();
         try {
             boolean done = step.run(new LogTruncation(snapshots, logs));
             if (done) {
-                newestLog = null;
+                newestLog.set(null);
+                room.filesChanged();
                 generation.incrementAndGet();
             }
             return done;
@@ -267,7 +324,7 @@ public final class Snapshots {
             NewestLog.recordFound(snapshots, logs);
             repair = null;
         } else if (UnfinishedCopy.isBegun(snapshots)) {
-            NewestLog.recordReplaced(snapshots);
+            NewestLog.recordReplaced(room.forSmallFiles());
         }
         UnfinishedCopy.finish(snapshots);
         DamagedData.finish(snapshots);
@@ -322,7 +379,8 @@ public final class Snapshots {
         discardReceived();
         String name = StorageNames.incoming(zxid, transfers.incrementAndGet());
         IncomingSnapshot unused =
-                new IncomingSnapshot(room.forSnapshots(), name, tree, writer, log);
+                new IncomingSnapshot(
+                        room.forLargeFiles(snapshots), name, tree, writer, threads, log);
         try {
             long length = SnapshotStream.read(in, loader, znodeBytesMax, unused);
             unused = incoming.getAndSet(unused);
@@ -358,6 +416,43 @@ public final class Snapshots {
      */
     public void install(Object tree, StateImage image, boolean exact, BeforeRemoval before)
             throws IOException {
+        // The file may need a deletion, and a deletion needs the lock. So the file comes first.
+        String temporary = writeReceived(tree, image, digests && exact);
+        try {
+            room.withRoom(() ->
+                    replaceHistory(
+                            temporary,
+                            StorageNames.received(image.lastZxid(), compression),
+                            before));
+        } finally {
+            removeQuietly(temporary);
+        }
+        room.log().plan();
+    }
+
+    /** Returns the name of the synced temporary file. */
+    private String writeReceived(Object tree, StateImage image, boolean digest) throws IOException {
+        IncomingSnapshot written = incoming.getAndSet(null);
+        if (written != null && written.complete(tree, image, digest)) {
+            highestWritten.accumulateAndGet(image.lastZxid(), Math::max);
+            return written.name();
+        }
+        String temporary =
+                StorageNames.received(image.lastZxid(), compression) + StorageNames.TMP_SUFFIX;
+        boolean done = false;
+        try {
+            writeTemporary(image, temporary, digest);
+            done = true;
+            return temporary;
+        } finally {
+            if (!done) {
+                removeQuietly(temporary);
+            }
+        }
+    }
+
+    private boolean replaceHistory(String temporary, String name, BeforeRemoval before)
+            throws IOException {
         lock.lock();
         try {
             // A container without a volume for its log comes here at each start. Its snapshots
@@ -376,28 +471,13 @@ public final class Snapshots {
             if (copying) {
                 UnfinishedCopy.begin(snapshots);
             }
-            String name = StorageNames.received(image.lastZxid(), compression);
-            String temporary = name + StorageNames.TMP_SUFFIX;
-            boolean done = false;
-            try {
-                IncomingSnapshot written = incoming.getAndSet(null);
-                if (written != null && written.complete(tree, image, digests && exact)) {
-                    temporary = written.name();
-                    highestWritten.accumulateAndGet(image.lastZxid(), Math::max);
-                } else {
-                    writeTemporary(image, temporary, digests && exact);
-                }
-                snapshots.rename(temporary, name);
-                done = true;
-            } finally {
-                if (!done) {
-                    removeQuietly(temporary);
-                }
-            }
+            snapshots.rename(temporary, name);
             StateInstallation.complete(snapshots, logs);
             verified.clear();
-            newestLog = null;
+            newestLog.set(null);
+            room.filesChanged();
             generation.incrementAndGet();
+            return true;
         } finally {
             lock.unlock();
         }
@@ -406,7 +486,7 @@ public final class Snapshots {
     private long writeTemporary(StateImage image, String temporary, boolean digest)
             throws IOException {
         highestWritten.accumulateAndGet(image.lastZxid(), Math::max);
-        try (DiskFile file = room.forSnapshots().open(temporary)) {
+        try (DiskFile file = room.forLargeFiles(snapshots).open(temporary)) {
             file.truncate(0);
             // Closing the packer only ends its stream; the file stays open for the sync.
             try (OutputStream out = pack(DiskFileStreams.output(file))) {
@@ -445,22 +525,40 @@ public final class Snapshots {
      * @throws IOException where the disk fails: nothing is lost, and a later purge does the rest
      */
     public int purge(int retain, Consumer<String> damaged) throws IOException {
-        return purge(retain, damaged, this::purgeBefore);
+        if (retain < 3) {
+            throw new IllegalArgumentException("must retain at least 3 snapshots: " + retain);
+        }
+        return purge(retain, damaged, oldestKept -> purgeBefore(oldestKept, false));
     }
 
-    /** The same, but it deletes one snapshot at a time, and ends as soon as that is enough. */
-    int purgeUntil(BooleanSupplier enough, int retain, Consumer<String> damaged)
-            throws IOException {
+    /**
+     * The same, but it deletes one snapshot at a time, and ends as soon as that is enough.
+     *
+     * @param enough gets the number of files deleted so far
+     * @param retain with 1, it keeps only what the next start needs, and ignores each {@link #hold}
+     */
+    int purgeUntil(IntPredicate enough, int retain, Consumer<String> damaged) throws IOException {
+        boolean all = retain == 1;
+        List<StorageNames.Named> newestFirst = StorageNames.snapshots(snapshots);
+        if (newestFirst.size() <= retain
+                && (newestFirst.size() < retain
+                        || oldLogs(newestFirst.getLast().zxid(), all).isEmpty())) {
+            return 0;
+        }
+        if (all) {
+            // This snapshot may become the only one, and may have decayed since it was read.
+            verified.remove(newestFirst.getFirst().name());
+        }
         return purge(
                 retain,
                 damaged,
                 oldestKept -> {
                     int count = 0;
                     for (StorageNames.Named next : StorageNames.snapshots(snapshots).reversed()) {
-                        if (next.zxid() > oldestKept || enough.getAsBoolean()) {
+                        if (next.zxid() > oldestKept || enough.test(count)) {
                             break;
                         }
-                        count += purgeBefore(next.zxid());
+                        count += purgeBefore(next.zxid(), all);
                     }
                     return count;
                 });
@@ -471,9 +569,6 @@ public final class Snapshots {
     }
 
     private int purge(int retain, Consumer<String> damaged, Deleting step) throws IOException {
-        if (retain < 3) {
-            throw new IllegalArgumentException("must retain at least 3 snapshots: " + retain);
-        }
         long generationRead = generation.get();
         // Reading the snapshots takes long. A learner that joins must not wait for the lock
         // meanwhile.
@@ -534,7 +629,7 @@ public final class Snapshots {
         };
     }
 
-    private int purgeBefore(long oldestKept) throws IOException {
+    private int purgeBefore(long oldestKept, boolean all) throws IOException {
         List<StorageNames.Named> newestFirst = StorageNames.snapshots(snapshots);
         // What is kept must be durable first: the last step of writing a snapshot may have failed.
         snapshots.syncDirectory();
@@ -549,11 +644,41 @@ public final class Snapshots {
         int count = delete(snapshots, old);
         // A snapshot goes before the logs that it needs, or it could be recovered from without
         // them.
-        List<String> oldLogs = logsBefore(logs, held.stream().reduce(oldestKept, Math::min));
+        List<String> oldLogs =
+                oldLogs(all ? oldestKept : held.stream().reduce(oldestKept, Math::min), all);
+        forgetIfLast(oldLogs);
         // A start would take the recorded log for lost if a crash left only an older log in place.
         int recorded = Math.max(0, NewestLog.name(snapshots).map(oldLogs::indexOf).orElse(0));
         count += delete(logs, oldLogs.subList(0, recorded));
-        return count + delete(logs, oldLogs.subList(recorded, oldLogs.size()));
+        count += delete(logs, oldLogs.subList(recorded, oldLogs.size()));
+        room.filesChanged();
+        return count;
+    }
+
+    /**
+     * @param all whether to include a log that ends exactly with the snapshot. A learner or a
+     *     backup may want to read its last transaction
+     */
+    private List<String> oldLogs(long snapshot, boolean all) throws IOException {
+        return logsBefore(logs, all ? snapshot + 1 : snapshot);
+    }
+
+    /**
+     * Forgets the recorded log if no later log has a record. A start would report that log as lost.
+     */
+    private void forgetIfLast(List<String> oldLogs) throws IOException {
+        if (oldLogs.isEmpty()) {
+            return;
+        }
+        Optional<LogStart> last = LogStart.newest(logs, Long.MAX_VALUE);
+        if (last.isPresent() && oldLogs.contains(last.get().name())) {
+            NewestLog.forget(snapshots);
+            // The log thread may have begun the next file meanwhile.
+            LogStart begun =
+                    newestLog.updateAndGet(
+                            log -> log == null || oldLogs.contains(log.name()) ? null : log);
+            NewestLog.advance(snapshots, Optional.ofNullable(begun), false);
+        }
     }
 
     /** The zxid of the {@code retain}-th good snapshot; -1 where there are fewer. */
@@ -593,7 +718,7 @@ public final class Snapshots {
     }
 
     /** Logs whose records all lie at or before {@code zxid}: not the one that may go beyond it. */
-    static List<String> logsBefore(Disk logs, long zxid) throws IOException {
+    private static List<String> logsBefore(Disk logs, long zxid) throws IOException {
         OverlappingLogs all = OverlappingLogs.in(logs);
         return all.files().subList(0, all.files().size() - all.from(zxid).size()).stream()
                 .map(StorageNames.Named::name)

@@ -32,6 +32,7 @@ final class StateInstallation {
             logs.delete(log.name());
         }
         logs.syncDirectory();
+
         snapshots.rename(received, StorageNames.installed(received));
         snapshots.syncDirectory();
     }

@@ -46,6 +46,11 @@ final class StorageNames {
         return received(zxid, Snapshots.Compression.NONE) + "-" + number + TMP_SUFFIX;
     }
 
+    /** A file that only tests the room. A start deletes it, and no reader takes it for data. */
+    static String spare(int number) {
+        return RECEIVED_PREFIX + "spare-" + number + TMP_SUFFIX;
+    }
+
     static boolean isReceived(String name) {
         return name.startsWith(RECEIVED_PREFIX) && !name.endsWith(TMP_SUFFIX);
     }

@@ -95,6 +95,11 @@ public final class TrialDisk extends DelegatingDisk implements Closeable {
     }
 
     @Override
+    public boolean makeHole(String name, long from, long to) {
+        return false;
+    }
+
+    @Override
     public void delete(String name) throws IOException {
         if (!exists(name)) {
             throw new NoSuchFileException(describe(name));
@@ -131,6 +136,8 @@ public final class TrialDisk extends DelegatingDisk implements Closeable {
             if (tail.kind() != LogTail.Kind.DAMAGED) {
                 open(newest).truncate(tail.end());
             }
+        } catch (StorageException damaged) {
+            // The recovery meets the same damage, and decides what follows.
         }
     }
 

@@ -29,7 +29,7 @@ public final class TxnLog implements Closeable {
     private static final int BUFFER_MAX = 1 << 20;
 
     /** Space is filled with zeros this far ahead of the data. */
-    private static final int ZERO_AHEAD = 1 << 20;
+    static final int ZERO_AHEAD = 1 << 20;
 
     /**
      * Writing this much twice costs more than the metadata of one sync. So there are no zeros then,

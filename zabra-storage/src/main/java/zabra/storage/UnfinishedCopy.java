@@ -26,7 +26,7 @@ public final class UnfinishedCopy {
     }
 
     /** Whether there is a mark. */
-    static boolean isBegun(Disk snapshots) throws IOException {
+    public static boolean isBegun(Disk snapshots) throws IOException {
         return snapshots.exists(NAME);
     }
 

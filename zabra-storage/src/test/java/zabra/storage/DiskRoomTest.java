@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,33 +33,26 @@ final class DiskRoomTest {
     @BeforeEach
     void writeHistory() throws IOException {
         logs = twoDisks ? new SimulatedDisk() : snapshots;
-        files = new Snapshots(snapshots, logs, Snapshots.Compression.NONE);
+        files = new Snapshots(snapshots, logs, Snapshots.Compression.NONE, true, background::add);
         files.write(Histories.state(0, 3, 10));
         for (long zxid = 10; zxid <= 60; zxid += 10) {
             Histories.write(logs, SMALL, zxid - 9, zxid);
             files.write(Histories.state(zxid, 3, 10));
         }
-        files.room()
-                .change(
-                        Optional.of(
-                                new DiskRoom.Options(
-                                        3,
-                                        LOG_BYTES,
-                                        background::add,
-                                        warnings::add,
-                                        damaged::add)));
+        files.room().reportTo(warnings::add, damaged::add);
+        files.room().change(Optional.of(new DiskRoom.Options(3, LOG_BYTES, true)));
     }
 
-    private static void leave(SimulatedDisk disk, long freeBytes) throws IOException {
+    private static void leave(SimulatedDisk disk, long freeBytes) {
         long used = 0;
         for (String name : disk.list()) {
-            used += disk.size(name);
+            used += disk.usedBytes(name);
         }
         disk.setCapacity(used + freeBytes);
     }
 
     private void log(long zxid) throws IOException {
-        Histories.write(files.room().forLog(logs), SMALL, zxid, zxid);
+        Histories.write(files.room().forLog(), SMALL, zxid, zxid);
     }
 
     private List<Long> kept() throws IOException {
@@ -114,7 +108,7 @@ final class DiskRoomTest {
     @Test
     void aLogWithoutRoomDeletesBeforeItsWriteFails() throws IOException {
         leave(logs, 0);
-        Histories.write(files.room().forLog(logs), new TxnLogOptions(0, 0, true), 61, 61);
+        Histories.write(files.room().forLog(), new TxnLogOptions(0, 0, true), 61, 61);
         assertThat(kept()).containsExactly(40L, 50L, 60L);
         assertThat(recovered()).isEqualTo(61);
     }
@@ -124,7 +118,7 @@ final class DiskRoomTest {
         snapshots.corrupt("snapshot.32", 100, 1);
         leave(logs, 0);
         try (var _ = files.hold(15)) {
-            files.room().make(logs);
+            files.room().make();
         }
         assertThat(kept()).containsExactly(30L, 40L, 50L, 60L);
         assertThat(logs.list()).contains("log.b").doesNotContain("log.1");
@@ -132,7 +126,7 @@ final class DiskRoomTest {
 
     @Test
     void readsADamagedSnapshotAgainOnlyAfterTheNextSnapshot() throws IOException {
-        files.purge(3);
+        files.purge(4);
         snapshots.corrupt("snapshot.32", 100, 1);
         files.distrustVerified();
         leave(snapshots, LOG_BYTES - 1);
@@ -146,7 +140,7 @@ final class DiskRoomTest {
     void deletesNothingWhileARepairIsAwaited() throws IOException {
         files.expectRepair(_ -> {});
         leave(logs, 0);
-        files.room().make(logs);
+        files.room().make();
         assertThat(kept()).hasSize(7);
     }
 
@@ -154,7 +148,7 @@ final class DiskRoomTest {
     void deletesNothingWithoutOptions() throws IOException {
         files.room().change(Optional.empty());
         leave(logs, 0);
-        files.room().make(logs);
+        files.room().make();
         assertThat(kept()).hasSize(7);
     }
 
@@ -168,11 +162,110 @@ final class DiskRoomTest {
 
     @Test
     void knowsHowMuchItCouldFree() throws IOException {
-        DiskRoom.Unneeded unneeded = DiskRoom.unneeded(snapshots, logs, 3);
-        leave(snapshots, 0);
+        RoomUse before = RoomUse.of(logs, snapshots, logs, 3);
+
+        files.purge(3);
+        RoomUse purged = RoomUse.of(logs, snapshots, logs, 3);
+        files.purgeUntil(_ -> false, 1, damaged::add);
+        RoomUse least = RoomUse.of(logs, snapshots, logs, 3);
+
+        assertThat(before.unneededBytes())
+                .isPositive()
+                .isEqualTo(before.ownBytes() - purged.ownBytes());
+        assertThat(before.olderBytes()).isEqualTo(before.ownBytes() - least.ownBytes());
+    }
+
+    @Test
+    void retainedSnapshotsGoOnlyIfTheLogCannotBeWrittenOtherwise() throws IOException {
+        files.purge(3);
         leave(logs, 0);
-        files.room().make(logs);
-        assertThat(snapshots.freeBytes() + (twoDisks ? logs.freeBytes() : 0))
-                .isEqualTo(unneeded.snapshotBytes() + unneeded.logBytes());
+
+        Histories.write(files.room().forLog(), new TxnLogOptions(0, 0, true), 61, 61);
+
+        assertThat(logs.list()).doesNotContain("log.1f").contains("log.33");
+        assertThat(warnings).last().asString().contains("fewer may be left");
+        assertThat(recovered()).isEqualTo(61);
+    }
+
+    @Test
+    void theNewestIntactSnapshotStaysWithItsLog() throws IOException {
+        files.purge(3);
+        snapshots.corrupt("snapshot.3c", 100, 1);
+        logs.setCapacity(0);
+
+        assertThatThrownBy(() -> log(61)).isInstanceOf(NoRoomException.class);
+
+        logs.heal();
+        assertThat(kept()).containsExactly(50L, 60L);
+        assertThat(recovered()).isEqualTo(60);
+    }
+
+    @Test
+    void aLackOfInodesIsALackOfRoom() throws IOException {
+        logs.setSize(Long.MAX_VALUE, logs.list().size());
+
+        log(61);
+
+        assertThat(kept()).doesNotContain(0L).contains(40L, 50L, 60L);
+        assertThat(recovered()).isEqualTo(61);
+    }
+
+    @Test
+    void aQuotaIsALackOfRoom() throws IOException {
+        logs.setQuota(logs.list().stream().mapToLong(logs::usedBytes).sum());
+
+        Histories.write(files.room().forLog(), new TxnLogOptions(0, 0, true), 61, 61);
+
+        assertThat(warnings).first().asString().contains("The quota for");
+        assertThat(kept()).doesNotContain(0L).contains(40L, 50L, 60L);
+        assertThat(recovered()).isEqualTo(61);
+    }
+
+    @Test
+    void aSnapshotThatDoesNotFitFreesItsRoomAtOnce() throws IOException {
+        files.purgeUntil(_ -> false, 1, damaged::add);
+        leave(snapshots, 4096);
+        DiskFile large = files.room().forLargeFiles(snapshots).open("snapshot.3d.tmp");
+
+        assertThatThrownBy(() -> large.write(0, new byte[8192], 0, 8192))
+                .isInstanceOf(NoRoomException.class);
+
+        assertThat(snapshots.freeBytes()).isEqualTo(4096);
+    }
+
+    @Test
+    void aQuotaThatWasLiftedStopsShorteningTheLogs() throws IOException {
+        logs.setQuota(logs.list().stream().mapToLong(logs::usedBytes).sum());
+        Histories.write(files.room().forLog(), new TxnLogOptions(0, 0, true), 61, 61);
+        logs.setQuota(Long.MAX_VALUE);
+
+        for (int i = 0; i < 40; i++) {
+            files.write(Histories.state(61, 3, 10));
+        }
+
+        assertThat(files.room().log().bytesMax()).isGreaterThan(DiskRoom.BYTES_MIN);
+    }
+
+    @Test
+    void noSnapshotIsDueThatCannotFit() throws IOException {
+
+        leave(snapshots, 10 * DiskRoom.BYTES_MIN);
+
+        files.loaded(
+                20 * DiskRoom.BYTES_MIN, Optional.of(new DiskRoom.Options(3, LOG_BYTES, true)));
+
+        assertThat(files.room().log().bytesMax() == Long.MAX_VALUE).isEqualTo(!twoDisks);
+    }
+
+    @Test
+    void anUnfinishedSnapshotGivesWayToASmallFile() throws IOException {
+        files.purgeUntil(_ -> false, 1, damaged::add);
+        DiskFile large = files.room().forLargeFiles(snapshots).open("snapshot.3d.tmp");
+        large.write(0, new byte[4096], 0, 4096);
+        leave(snapshots, 0);
+
+        DurableFiles.replace(files.room().forSmallFiles(), "acceptedEpoch", new byte[] {'1'});
+
+        assertThatThrownBy(large::close).isInstanceOf(NoRoomException.class);
     }
 }

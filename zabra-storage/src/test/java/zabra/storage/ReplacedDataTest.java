@@ -52,15 +52,20 @@ class ReplacedDataTest {
 
     private ReplacedData removeWithoutCopy(Removal removal, Disk disk, Disk home)
             throws IOException {
-        ReplacedData replaced = new ReplacedData(disk, disk, home, warnings::add, Runnable::run);
-        BeforeRemoval save = shortened -> replaced.save("Why", shortened);
-        switch (removal) {
-            case INSTALL -> files(disk).install(Histories.state(0, 0, 0), true, save);
-            case TRUNCATE -> files(disk).truncate(2, save);
-            case TRUNCATE_AFTER_SNAPSHOT -> files(disk).truncate(7, save);
-            case DISCARD -> UnfinishedCopy.discard(disk, disk, save);
-        }
-        return replaced;
+        ReplacedData replaced =
+                new ReplacedData(
+                        new Snapshots(disk, disk, Snapshots.Compression.NONE), home, warnings::add);
+        return replaced.saveBefore(
+                "Why",
+                save -> {
+                    switch (removal) {
+                        case INSTALL -> files(disk).install(Histories.state(0, 0, 0), true, save);
+                        case TRUNCATE -> files(disk).truncate(2, save);
+                        case TRUNCATE_AFTER_SNAPSHOT -> files(disk).truncate(7, save);
+                        case DISCARD -> UnfinishedCopy.discard(disk, disk, save);
+                    }
+                    return replaced;
+                });
     }
 
     private static Backup.Summary firstCopy(Disk home) throws IOException {
@@ -129,7 +134,7 @@ class ReplacedDataTest {
     void aSecondTruncationFinishesTheFirstCopyBeforeItShortensTheSameLog() throws IOException {
         SimulatedDisk disk = history();
         ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, disk);
-        files(disk).truncate(6, shortened -> replaced.save("Again", shortened));
+        replaced.saveBefore("Again", save -> files(disk).truncate(6, save));
         replaced.finishLater();
         assertThat(firstCopy(disk)).isEqualTo(WHOLE);
         assertThat(disk.list()).anyMatch(name -> name.startsWith("replaced-2-zxid-7-"));
@@ -143,9 +148,46 @@ class ReplacedDataTest {
         home.setCapacity(100);
         ReplacedData replaced = removeWithoutCopy(removal, disk, home);
         replaced.finishLater();
-        assertThat(warnings.getLast()).contains("cannot finish a saved copy: No space");
-        assertThatThrownBy(() -> replaced.save("Again", Optional.empty()))
-                .hasMessageContaining("cannot save its data first: No space");
+        assertThat(warnings.getLast()).contains("cannot finish a saved copy", "No space");
+        saveAgain(replaced);
+
+        home.heal();
+        replaced.finishLater();
+        assertThat(firstCopy(home)).isEqualTo(WHOLE);
+    }
+
+    private static void saveAgain(ReplacedData replaced) throws IOException {
+        replaced.saveBefore(
+                "Again",
+                save -> {
+                    save.run(Optional.empty());
+                    return true;
+                });
+    }
+
+    @Test
+    void aTruncationWithoutACopyFinishesTheEarlierCopyFirst() throws IOException {
+        SimulatedDisk disk = history();
+        ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, disk);
+
+        replaced.withoutCopy("Again", before -> files(disk).truncate(6, before));
+        replaced.finishLater();
+
+        assertThat(firstCopy(disk)).isEqualTo(WHOLE);
+        assertThat(ReplacedData.copies(disk)).hasSize(1);
+    }
+
+    @Test
+    void aLogThatAnUnfinishedCopyNeedsIsNotShortened() throws IOException {
+        SimulatedDisk disk = history();
+        SimulatedDisk home = new SimulatedDisk("home");
+        home.setCapacity(100);
+        ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, home);
+
+        assertThatThrownBy(
+                        () -> replaced.saveBefore("Again", save -> files(disk).truncate(6, save)))
+                .hasMessageContaining(
+                        "cannot save its data first: an earlier saved copy still needs");
 
         home.heal();
         replaced.finishLater();
@@ -153,10 +195,52 @@ class ReplacedDataTest {
     }
 
     @Test
+    void theNumberOfUnfinishedCopiesHasALimit() throws IOException {
+        SimulatedDisk home = new SimulatedDisk("home");
+        home.setCapacity(100);
+        ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE, history(), home);
+        for (int copies = 1; copies < ReplacedData.COPIES_MAX; copies++) {
+            saveAgain(replaced);
+        }
+
+        assertThatThrownBy(() -> saveAgain(replaced))
+                .hasMessageContainingAll("cannot save its data first", "No space");
+    }
+
+    @Test
+    void aCopyGetsItsRoomFromOlderLinksOnADiskWithoutInodes() throws IOException {
+        SimulatedDisk disk = history();
+        ReplacedData replaced = removeWithoutCopy(Removal.INSTALL, disk, disk);
+        disk.setSize(Long.MAX_VALUE, disk.list().size());
+
+        replaced.finishLater();
+
+        assertThat(firstCopy(disk)).isEqualTo(WHOLE);
+    }
+
+    @Test
+    void anUnfinishedCopyKeepsOnlyTheFilesThatItNeeds() throws IOException {
+        SimulatedDisk disk = history();
+        Histories.write(disk, SMALL, 10, 12);
+        files(disk).write(Histories.state(11, 5, 10));
+        SimulatedDisk home = new SimulatedDisk("home");
+        home.setCapacity(100);
+
+        remove(Removal.INSTALL, disk, home);
+
+        assertThat(disk.list())
+                .filteredOn(name -> name.startsWith("replacing-"))
+                .containsExactly("replacing-1.list", "replacing-1.log.a", "replacing-1.snapshot.b");
+    }
+
+    @Test
     void aStartWithoutTheLogVolumeLeavesTheCopyToALaterStart() throws IOException {
         SimulatedDisk disk = history();
         ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, disk);
-        new ReplacedData(disk, new SimulatedDisk("empty"), disk, warnings::add, Runnable::run)
+        new ReplacedData(
+                        new Snapshots(disk, new SimulatedDisk("empty"), Snapshots.Compression.NONE),
+                        disk,
+                        warnings::add)
                 .finishLater();
         assertThat(warnings.getLast()).contains("replacing-1.log.1 is missing");
 
@@ -169,7 +253,7 @@ class ReplacedDataTest {
         SimulatedDisk disk = history();
         ReplacedData replaced = removeWithoutCopy(Removal.TRUNCATE_AFTER_SNAPSHOT, disk, disk);
         disk.delete("replacing-1.log.1");
-        replaced.save("Again", Optional.empty());
+        saveAgain(replaced);
         assertThat(warnings.getLast()).contains("replacing-1.log.1 is missing", "damaged-1.*");
         assertThat(ReplacedData.copies(disk)).isEmpty();
         // Only the list says where the tail belongs.
@@ -206,7 +290,7 @@ class ReplacedDataTest {
         SimulatedDisk home = new SimulatedDisk("home");
         home.setCapacity(100);
         assertThatThrownBy(() -> remove(removal, withoutLinks(disk), home))
-                .hasMessageContaining("cannot save its data first: No space");
+                .hasMessageContainingAll("cannot save its data first", "No space");
         assertThat(disk.list()).isEqualTo(history().list());
         assertThat(home.list()).isEmpty();
     }
@@ -239,9 +323,12 @@ class ReplacedDataTest {
     }
 
     private void truncate(Disk data, Disk logs) throws IOException {
-        ReplacedData replaced = new ReplacedData(data, logs, data, warnings::add, Runnable::run);
-        new Snapshots(data, logs, Snapshots.Compression.NONE)
-                .truncate(7, shortened -> replaced.save("Why", shortened));
+        ReplacedData replaced =
+                new ReplacedData(
+                        new Snapshots(data, logs, Snapshots.Compression.NONE), data, warnings::add);
+        replaced.saveBefore(
+                "Why",
+                save -> new Snapshots(data, logs, Snapshots.Compression.NONE).truncate(7, save));
         replaced.finishLater();
     }
 

@@ -88,14 +88,27 @@ final class SimulatedDiskTest extends DiskContract {
 
     @Test
     void isFullAtTheCapacity() throws IOException {
-        disk.setCapacity(10);
+        disk.setCapacity(1024);
         DiskFile file = disk.open("f");
-        file.write(0, new byte[8], 0, 8);
-        assertThatThrownBy(() -> file.write(8, new byte[4], 0, 4)).hasMessageContaining("No space");
-        assertThat(file.size()).isEqualTo(10);
+        file.write(0, new byte[1020], 0, 1020);
+        assertThatThrownBy(() -> file.write(1020, new byte[8], 0, 8))
+                .hasMessageContaining("No space");
+        assertThat(file.size()).isEqualTo(1024);
         assertThat(disk.freeBytes()).isZero();
         file.write(0, new byte[8], 0, 8);
-        assertThatThrownBy(() -> file.truncate(11)).hasMessageContaining("No space");
+    }
+
+    @Test
+    void holesTakeNoRoom() throws IOException {
+        disk.setSize(2048, 1);
+        DiskFile file = disk.open("f");
+        file.truncate(1 << 20);
+        file.zero(0, 2048);
+
+        assertThat(disk.makeHole("f", 512, 1536)).isTrue();
+
+        assertThat(disk.freeBytes()).isEqualTo(1024);
+        assertThatThrownBy(() -> disk.open("g")).isInstanceOf(NoRoomException.class);
     }
 
     @Test

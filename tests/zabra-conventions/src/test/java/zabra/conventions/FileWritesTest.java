@@ -67,6 +67,8 @@ final class FileWritesTest {
                     // They write where the user says, which may be a pipe or a device.
                     "zabra.cli.bench.BenchCommand",
                     "zabra.cli.shell.ReadCommands",
+                    // It writes to /dev/full, to learn the text of that error.
+                    "zabra.storage.NoRoomException",
                     // They write temporary files.
                     "zabra.bench.load.GroupCommit",
                     "zabra.server.data.UploadedSnapshot",

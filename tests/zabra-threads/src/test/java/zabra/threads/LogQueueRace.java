@@ -21,6 +21,7 @@ final class LogQueueRace implements Race, LogHost {
     private final LogWriter writer =
             new LogWriter(
                     MemoryLog.create(),
+                    MemoryLog.room(),
                     _ -> new StepResult(true, null),
                     LogWriter.SYNC_BYTES_MAX,
                     this);

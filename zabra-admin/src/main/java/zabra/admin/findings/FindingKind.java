@@ -299,9 +299,10 @@ public enum FindingKind {
             Scope.STATUS,
             Severity.WARNING,
             StopRule.NONE,
-            "a data disk is nearly full",
-            "Check the disk. If old snapshots and logs fill it, set autopurge.purgeInterval=1."
-                    + " Otherwise enlarge it."),
+            "a data disk is [too small](sizing.md#heap-disk-and-cores) for the snapshots and logs"
+                    + " that the server must keep",
+            "Enlarge the disk, or move other files away. If you have set autopurge.purgeInterval=0,"
+                    + " run zabra purge."),
     CAPACITY_CERTIFICATE(
             "capacity-certificate",
             Scope.STATUS,

@@ -81,7 +81,10 @@ final class CopyJob implements Job {
                 new DurableSteps(
                         new TxnLog(logs, new TxnLogOptions(0, 0, true)),
                         files,
-                        new ReplacedData(snapshots, logs, home, _ -> {}, Runnable::run),
+                        new ReplacedData(
+                                new Snapshots(snapshots, logs, Snapshots.Compression.NONE),
+                                home,
+                                _ -> {}),
                         epochs,
                         new MembershipFiles(snapshots),
                         new Recovery(snapshots, logs, RecoveryOptions.DEFAULT),

@@ -109,7 +109,7 @@ record Installation(DataDirs dirs, List<Integer> closedPorts) {
             CrashPoints.require(config.ensemble().isPresent(), "the member runs alone");
             ServerStorage storage =
                     new ServerStorage(config, FileSystemDisk::new, watched, events, new Fatal());
-            ZabState zab = storage.beginMember(config.ensemble().get());
+            ZabState zab = storage.member().state();
             boolean damaged = storage.stats().damage().isUnrepaired();
             String state =
                     "%s, epochs %d and %d, members %s of version %x"

@@ -15,7 +15,8 @@ import zabra.protocol.quorum.Exclusion;
  * @param proposed a change of the membership that is in the log, and was not known to be committed
  * @param exclusion what the last restore has left; it may have ended
  * @param abstention why the server must copy the state of a leader before it votes
- * @param snapshotZxid the newest snapshot, which is all that a server without its log has
+ * @param snapshotZxid the newest snapshot, which is all that a server without its log has; 0
+ *     without an abstention
  */
 public record ZabState(
         long lastLogged,

@@ -97,8 +97,11 @@ final class Transfers implements SyncThreads {
     private void write(Transfer transfer, Channel channel, Progress progress) {
         String to = String.valueOf(channel.remoteAddress());
         long start = System.nanoTime();
-        try (LinkStream out = new LinkStream(channel, progress)) {
-            transfer.writeTo(out, storage);
+        try (LinkStream out = new LinkStream(channel, progress);
+                Transfer.Parts parts = transfer.open(storage)) {
+            while (parts.writeNext(out)) {
+                // The stream waits for the learner.
+            }
             out.flush();
             LOG.info(
                     "Sent a {} of {} bytes to {} in {} ms",

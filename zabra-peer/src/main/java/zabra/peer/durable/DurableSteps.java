@@ -1,13 +1,11 @@
 package zabra.peer.durable;
 
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateImage;
-import zabra.storage.BeforeRemoval;
 import zabra.storage.EpochFiles;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
@@ -109,11 +107,7 @@ public final class DurableSteps {
             RecoveredState state = new RecoveredState(tree, digests);
             log.rest();
             log.continueAfter(recovery.reload(state).lastZxid());
-            Optional<StorageException> loss = snapshots.findLostLog();
-            if (state.finish() > 0 && loss.isPresent()) {
-                // The snapshot and this log are of two histories. That tree has never existed.
-                throw loss.get();
-            }
+            state.finish(snapshots.findLostLog());
             result = new StepResult(true, tree);
         }
         snapshots.admit(emptyTree.get().image());
@@ -123,11 +117,12 @@ public final class DurableSteps {
     private StepResult truncate(long zxid, boolean reload, boolean savesCopy) throws IOException {
         log.rest();
         String why = "The leader does not have the transactions after " + Zxid.toString(zxid);
-        BeforeRemoval before = savesCopy ? shortened -> replaced.save(why, shortened) : _ -> {};
-        boolean done =
-                reload
-                        ? snapshots.truncate(zxid, before)
-                        : snapshots.truncateUnapplied(zxid, log, before);
+        ReplacedData.Removal<Boolean> cut =
+                before ->
+                        reload
+                                ? snapshots.truncate(zxid, before)
+                                : snapshots.truncateUnapplied(zxid, log, before);
+        boolean done = savesCopy ? replaced.saveBefore(why, cut) : replaced.withoutCopy(why, cut);
         if (!done) {
             return StepResult.REFUSED;
         }
@@ -168,11 +163,12 @@ public final class DurableSteps {
         }
         log.rest();
         String why = "A snapshot of " + Zxid.toString(zxid) + " replaces the data";
-        snapshots.install(
-                tree,
-                image,
-                exact,
-                containsOld ? _ -> {} : shortened -> replaced.save(why, shortened));
+        ReplacedData.Removal<Boolean> replacing =
+                before -> {
+                    snapshots.install(tree, image, exact, before);
+                    return true;
+                };
+        boolean _ = containsOld ? replacing.run(_ -> {}) : replaced.saveBefore(why, replacing);
         log.continueAfter(zxid);
         if (!containsOld) {
             replaced.finishLater();

@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.storage.LogRoom;
 import zabra.storage.TxnLog;
 
 /**
@@ -34,6 +35,9 @@ public final class LogWriter implements Journal {
         APPEND,
         /** Writes and syncs what was appended, and reports it as durable. */
         SYNC,
+        /** Closes a long log, and asks for a snapshot, because the disk is nearly full. */
+        MAKE_ROOM,
+
         /** Runs a durable step or another task. */
         TASK,
         /** Answers a {@link DurableStep.Probe}, which needs no disk. */
@@ -79,6 +83,7 @@ public final class LogWriter implements Journal {
     }
 
     private final TxnLog log;
+    private final LogRoom room;
     private final Steps steps;
     private final int syncBytesMax;
     private final LogHost host;
@@ -108,7 +113,9 @@ public final class LogWriter implements Journal {
      * @param steps for the same log
      * @param syncBytesMax a sync follows the transaction that reaches this size
      */
-    public LogWriter(TxnLog log, Steps steps, int syncBytesMax, LogHost host) {
+    public LogWriter(TxnLog log, LogRoom room, Steps steps, int syncBytesMax, LogHost host) {
+        this.room = room;
+        room.wakeWriterWith(host::wakeUp);
         this.log = log;
         this.steps = steps;
         this.syncBytesMax = syncBytesMax;
@@ -182,11 +189,17 @@ public final class LogWriter implements Journal {
     /** What {@link #work} would do now. */
     public Work next() {
         Entry first = taken.peek();
-        if (first instanceof Batch && unsyncedBytes < syncBytesMax) {
+        LogRoom.State disk = room.state();
+        if (first instanceof Batch
+                && unsyncedBytes < syncBytesMax
+                && disk == LogRoom.State.WRITES) {
             return Work.APPEND;
         }
         if (unsyncedTxns > 0) {
             return Work.SYNC;
+        }
+        if (first instanceof Batch) {
+            return disk == LogRoom.State.NEEDS_SNAPSHOT ? Work.MAKE_ROOM : Work.NOTHING;
         }
         if (first instanceof TaskEntry task) {
             return task.work();
@@ -206,10 +219,16 @@ public final class LogWriter implements Journal {
     public boolean work() throws IOException {
         Work work = next();
         switch (work) {
-            case NOTHING -> busySinceNanos = 0;
+            case NOTHING -> {
+                // A wait for room counts as work.
+                if (taken.isEmpty()) {
+                    busySinceNanos = 0;
+                }
+            }
             case TAKE -> take();
             case APPEND -> appendUpToLimit((Batch) taken.element());
             case SYNC -> sync();
+            case MAKE_ROOM -> makeRoom((Batch) taken.element());
             case TASK -> {
                 prepareDue = false;
                 ((TaskEntry) taken.remove()).task().run(log);
@@ -241,13 +260,18 @@ public final class LogWriter implements Journal {
         // The replica reads this object for each transaction. Using its fields as often would move
         // it between the cores.
         TxnLog target = log;
-        long room = syncBytesMax - unsyncedBytes;
+        LogRoom disk = room;
+        long unsynced = unsyncedBytes;
+        long bytesMax = syncBytesMax - unsynced;
         long bytes = 0;
         long heapBytes = 0;
-        long zxid = 0;
+        long zxid = lastAppended;
         int index = batch.appended;
-        for (; index < batch.count && bytes < room; index++) {
+        for (; index < batch.count && bytes < bytesMax; index++) {
             Proposal txn = batch.txns[index];
+            if (!disk.admits(txn.txn().length(), unsynced + bytes)) {
+                break;
+            }
             batch.txns[index] = null;
             zxid = txn.zxid();
             target.append(zxid, txn.txn());
@@ -262,6 +286,14 @@ public final class LogWriter implements Journal {
         if (index == batch.count) {
             taken.remove();
         }
+    }
+
+    /** A snapshot lets a log go only if a later file exists. */
+    private void makeRoom(Batch next) throws IOException {
+        if (log.syncedEnd().filter(end -> room.isShort(end.position())).isEmpty()) {
+            log.rollAfter(next.txns[next.appended].zxid() - 1);
+        }
+        room.askForSnapshot();
     }
 
     private void sync() throws IOException {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.storage.MembershipFiles;
+import zabra.storage.StorageException;
 
 /** Who belongs to the ensemble, as {@link DurableSteps} stored it. */
 public final class RecoveredMembership {
@@ -17,6 +18,16 @@ public final class RecoveredMembership {
      */
     public static Membership current(MembershipFiles.Stored stored) {
         return Membership.parse(stored.current()).withVersion(stored.version());
+    }
+
+    /** The stored members, if they are newer than the configured ones. */
+    public static Optional<MembershipFiles.Stored> newer(
+            MembershipFiles files, Membership configured) throws IOException {
+        return files.read().filter(stored -> stored.version() > configured.version());
+    }
+
+    static Membership inForce(MembershipFiles files, Membership configured) throws IOException {
+        return newer(files, configured).map(RecoveredMembership::current).orElse(configured);
     }
 
     /**
@@ -45,11 +56,11 @@ public final class RecoveredMembership {
     }
 
     /** The stored change, whether or not the log has it. */
-    public static Optional<Membership> next(MembershipFiles.Stored stored) throws IOException {
+    private static Optional<Membership> next(MembershipFiles.Stored stored) {
         try {
             return stored.next().map(Membership::parse);
         } catch (InvalidMembershipException e) {
-            throw new IOException(
+            throw new StorageException(
                     "version-2/zoo.cfg.dynamic.next in dataDir is damaged: " + e.getMessage(), e);
         }
     }

@@ -1,5 +1,6 @@
 package zabra.peer.durable;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -7,6 +8,7 @@ import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.storage.Recovery;
+import zabra.storage.StorageException;
 import zabra.tree.DataTree;
 import zabra.tree.TreeListener;
 
@@ -55,10 +57,32 @@ public final class RecoveredState implements Recovery.Target {
         this.alarm = alarm;
     }
 
+    /** The tree that is filled. */
+    public DataTree tree() {
+        return tree;
+    }
+
     /** The recovery has ended. Returns the number of digests that did not match. */
     public long finish() {
         confirmSuspicion();
         tree.setDigestMatches(mismatches == 0);
+        return mismatches;
+    }
+
+    /**
+     * The same for files that may lack their recorded log.
+     *
+     * @throws StorageException if the snapshot and the log are of two histories
+     */
+    void finish(Optional<StorageException> lostLog) {
+        if (finish() > 0 && lostLog.isPresent()) {
+            // That tree has never existed.
+            throw lostLog.get();
+        }
+    }
+
+    /** The number of digests that did not match. It is complete when the start has ended. */
+    public long mismatches() {
         return mismatches;
     }
 

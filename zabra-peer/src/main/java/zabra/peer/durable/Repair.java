@@ -3,11 +3,9 @@ package zabra.peer.durable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Autocreate;
-import zabra.protocol.Paths;
 import zabra.protocol.Zxid;
 import zabra.storage.DamagedData;
 import zabra.storage.Disk;
@@ -18,15 +16,12 @@ import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.storage.UnfinishedCopy;
 import zabra.tree.DataTree;
-import zabra.tree.ZnodeView;
+import zabra.tree.Writes;
 
 /** Decides whether a member starts without data, to copy a leader's state. */
 public final class Repair {
     /** What such a member starts with. It does not vote. */
     public static final Recovery.Recovered NO_DATA = new Recovery.Recovered(-1, -1, 0);
-
-    /** The root, {@code /zookeeper}, and its children {@code config} and {@code quota}. */
-    private static final int FIXED_ZNODES = 4;
 
     private Repair() {}
 
@@ -63,22 +58,11 @@ public final class Repair {
             return NO_DATA;
         }
         boolean ranAlone = !EpochFiles.exist(snapshots) && Zxid.epoch(found.lastZxid()) == 0;
-        if (!ranAlone || hasWrites(tree)) {
+        if (!ranAlone || tree.lastWrite() != Writes.NONE) {
             return found;
         }
         UnfinishedCopy.discardAll(snapshots, logs);
         return NO_DATA;
-    }
-
-    private static boolean hasWrites(DataTree tree) {
-        ZnodeView znode = new ZnodeView();
-        return tree.znodeCount() > FIXED_ZNODES
-                || Stream.of(Paths.ROOT, "/zookeeper", "/zookeeper/quota")
-                        .anyMatch(path ->
-                                tree.find(path, znode)
-                                        && (znode.mzxid() > 0
-                                                || znode.pzxid() > 0
-                                                || znode.aversion() > 0));
     }
 
     /** 0 if there is no snapshot. */

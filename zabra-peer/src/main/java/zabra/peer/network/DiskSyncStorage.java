@@ -96,7 +96,7 @@ public final class DiskSyncStorage implements SyncStorage {
 
     @Override
     public void probe() throws IOException {
-        DurableFiles.probe(snapshots, PROBE);
+        DurableFiles.probe(files.room().forSmallFiles(), PROBE);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package zabra.peer.network;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Iterator;
 import java.util.List;
 import zabra.peer.network.SyncStorage.History;
 import zabra.protocol.Zxid;
@@ -9,6 +11,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.snapshot.StateImage;
+import zabra.storage.StorageException;
 
 /**
  * Data for a learner that takes long to send. Another thread reads and writes it, before anything
@@ -26,12 +29,23 @@ public sealed interface Transfer extends Outgoing {
     /** A name for log messages and threads. */
     String what();
 
-    /**
-     * Writes everything. May wait for the disk and for the learner.
-     *
-     * @throws IOException if it cannot be read, or if the output fails
-     */
-    void writeTo(Output out, SyncStorage storage) throws IOException;
+    /** A transfer that has begun. Only {@link #close} gives back the files that it reads. */
+    interface Parts extends Closeable {
+
+        /**
+         * Writes the next part. May wait for the disk and for the learner.
+         *
+         * @return false if the transfer is complete
+         * @throws IOException if it cannot be read, or if the output fails
+         */
+        boolean writeNext(Output out) throws IOException;
+
+        @Override
+        default void close() throws IOException {}
+    }
+
+    /** Begins the transfer. May wait for the disk. */
+    Parts open(SyncStorage storage) throws IOException;
 
     /** The logged transactions in {@code (after, upTo]}, each followed by its commit. */
     record Range(long after, long upTo) implements Transfer {
@@ -41,23 +55,44 @@ public sealed interface Transfer extends Outgoing {
         }
 
         @Override
-        public void writeTo(Output out, SyncStorage storage) throws IOException {
-            long last = after;
-            try (History history = storage.history(after, upTo)) {
-                while (history.next()) {
-                    last = history.zxid();
-                    out.message(new Proposal(last, history.txn()));
-                    out.message(new Commit(last));
+        public Parts open(SyncStorage storage) throws IOException {
+            History history = storage.history(after, upTo);
+            return new Parts() {
+                private long last = after;
+
+                @Override
+                public boolean writeNext(Output out) throws IOException {
+                    if (next(history)) {
+                        last = history.zxid();
+                        out.message(new Proposal(last, history.txn()));
+                        out.message(new Commit(last));
+                        return true;
+                    }
+                    if (last != upTo) {
+                        throw new IOException(
+                                "the history after "
+                                        + Zxid.toString(after)
+                                        + " ends at "
+                                        + Zxid.toString(last)
+                                        + ", before "
+                                        + Zxid.toString(upTo));
+                    }
+                    return false;
                 }
-            }
-            if (last != upTo) {
-                throw new IOException(
-                        "the history after "
-                                + Zxid.toString(after)
-                                + " ends at "
-                                + Zxid.toString(last)
-                                + ", before "
-                                + Zxid.toString(upTo));
+
+                @Override
+                public void close() throws IOException {
+                    history.close();
+                }
+            };
+        }
+
+        /** A full disk or a purge may have taken the files. The learner then joins again. */
+        private static boolean next(History history) throws IOException {
+            try {
+                return history.next();
+            } catch (StorageException e) {
+                throw new IOException(e.problem(), e);
             }
         }
     }
@@ -70,11 +105,16 @@ public sealed interface Transfer extends Outgoing {
         }
 
         @Override
-        public void writeTo(Output out, SyncStorage storage) throws IOException {
-            for (Proposal proposal : committed) {
-                out.message(proposal);
-                out.message(new Commit(proposal.zxid()));
-            }
+        public Parts open(SyncStorage storage) {
+            Iterator<Proposal> left = committed.iterator();
+            return out -> {
+                if (left.hasNext()) {
+                    Proposal proposal = left.next();
+                    out.message(proposal);
+                    out.message(new Commit(proposal.zxid()));
+                }
+                return left.hasNext();
+            };
         }
     }
 
@@ -86,8 +126,11 @@ public sealed interface Transfer extends Outgoing {
         }
 
         @Override
-        public void writeTo(Output out, SyncStorage storage) throws IOException {
-            storage.writeState(image, out.stream());
+        public Parts open(SyncStorage storage) {
+            return out -> {
+                storage.writeState(image, out.stream());
+                return false;
+            };
         }
     }
 }

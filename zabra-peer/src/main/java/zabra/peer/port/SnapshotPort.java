@@ -1,9 +1,16 @@
 package zabra.peer.port;
 
+import java.util.Optional;
 import zabra.protocol.snapshot.StateImage;
+import zabra.storage.LogRoom;
 
 /** The interface to snapshot files. The replica thread calls it and does not wait. */
 public interface SnapshotPort {
+    /** The room of the log, which needs snapshots in time. Empty for a server without files. */
+    default Optional<LogRoom> logRoom() {
+        return Optional.empty();
+    }
+
     /** Whether an earlier snapshot is still being written. */
     boolean isBusy();
 

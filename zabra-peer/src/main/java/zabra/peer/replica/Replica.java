@@ -136,6 +136,9 @@ public final class Replica implements ReplicaInbox {
         boolean alone = ensemble == null;
         MemberOptions clients = alone ? MemberOptions.DEFAULT : ensemble.clients();
         snapshots = new SnapshotSchedule(ports.snapshots(), options, ports.random());
+        ports.snapshots()
+                .logRoom()
+                .ifPresent(room -> room.wakeReplicaWith(() -> execute(() -> {})));
         sessions = new Sessions(shared, ports, clients, options.tickMillis(), serverId);
         reaper = new ContainerReaper(tree, options.containers(), clock.monotonicMillis());
         preparer =
@@ -472,10 +475,15 @@ public final class Replica implements ReplicaInbox {
         ServingMode mode = serving.mode();
         applier.run(primary || mode == ServingMode.LEARNER);
         if (mode != ServingMode.IDLE && mode != ServingMode.HOLDING) {
-            // A snapshot may only have committed transactions. Without a quorum, delivered
+            // A regular snapshot has only committed transactions. Without a quorum, delivered
             // transactions may still be removed, or the log may be being truncated.
             snapshots.consider(tree, journal, nowMillis);
+        } else if (mode == ServingMode.HOLDING && snapshots.isAwaited()) {
+            // A server that holds its clients applies a leader's history only at the end. That
+            // history does not fit on this disk.
+            member.applyDelivered();
         }
+        snapshots.serveWaitingLog(tree, applier.comparableAfter() <= tree.lastZxid(), nowMillis);
     }
 
     /** Logs a transaction, and remembers it until it is applied. */

@@ -3,6 +3,7 @@ package zabra.peer.replica;
 import java.util.random.RandomGenerator;
 import zabra.peer.durable.Journal;
 import zabra.peer.port.SnapshotPort;
+import zabra.storage.LogRoom;
 import zabra.tree.DataTree;
 
 /**
@@ -14,6 +15,9 @@ import zabra.tree.DataTree;
  * clients, and memory for the old state. So after a snapshot that took long there is a pause in
  * proportion. The log may then have more than {@code snapCount} transactions, but not exceed its
  * limit of size; a restart reads a million transactions a second. Replica thread.
+ *
+ * <p>The {@link LogRoom} may lower the limit of size, and asks for a snapshot when the log waits
+ * for room.
  *
  * <p>Refused writes do not count, because they change nothing. But only a snapshot lets their log
  * be deleted. So one is also due when they take a quarter to half of its size in the log.
@@ -33,6 +37,17 @@ public final class SnapshotSchedule {
 
     private final SnapshotPort port;
     private final RandomGenerator random;
+
+    /** Null for a server without files. */
+    private final LogRoom room;
+
+    /** The last transaction of the last snapshot that this schedule has begun. */
+    private long savedZxid = -1;
+
+    /** The tree is measured at most once in a millisecond. */
+    private long measuredMillis;
+
+    private long measuredZxid = -1;
     private int snapCount;
     private long snapSizeBytes;
     private long count;
@@ -49,6 +64,7 @@ public final class SnapshotSchedule {
     public SnapshotSchedule(SnapshotPort port, ReplicaOptions options, RandomGenerator random) {
         this.port = port;
         this.random = random;
+        room = port.logRoom().orElse(null);
         change(options);
     }
 
@@ -97,16 +113,55 @@ public final class SnapshotSchedule {
             rest(nowMillis);
         }
         boolean many = count > countLimit || hasTooManyRefusals(tree);
-        boolean due = bytes > bytesLimit || (many && nowMillis >= restUntilMillis);
+        boolean due = isLogTooLarge() || (many && nowMillis >= restUntilMillis);
         if (due && !port.isBusy()) {
-            count = 0;
-            bytes = 0;
-            refusedBytes = 0;
-            draw();
             journal.roll();
-            begunMillis = nowMillis;
-            port.save(tree.image());
+            save(tree, nowMillis);
         }
+    }
+
+    private boolean isLogTooLarge() {
+        return bytes > bytesLimit
+                || (room != null && bytes > room.bytesMax() * ((double) countLimit / snapCount));
+    }
+
+    /**
+     * Begins a snapshot if the log waits for one, also while the server does not serve. No
+     * truncation runs while the log waits. A later one deletes the snapshot if that snapshot has
+     * removed transactions.
+     *
+     * @param isExact false if the tree may have parts of later transactions
+     */
+    void serveWaitingLog(DataTree tree, boolean isExact, long nowMillis) {
+        if (room == null) {
+            return;
+        }
+        if (tree.lastZxid() != measuredZxid && nowMillis != measuredMillis && !tree.isUnloaded()) {
+            measuredZxid = tree.lastZxid();
+            measuredMillis = nowMillis;
+            room.setTreeBytes(tree.snapshotBytes());
+        }
+        if (isAwaited()) {
+            if (isExact && !tree.isUnloaded() && tree.lastZxid() != savedZxid && !port.isBusy()) {
+                save(tree, nowMillis);
+            }
+            room.answered();
+        }
+    }
+
+    /** Whether the log waits for {@link #serveWaitingLog}. */
+    boolean isAwaited() {
+        return room != null && room.state() == LogRoom.State.AWAITS_REPLICA;
+    }
+
+    private void save(DataTree tree, long nowMillis) {
+        count = 0;
+        bytes = 0;
+        refusedBytes = 0;
+        draw();
+        begunMillis = nowMillis;
+        savedZxid = tree.lastZxid();
+        port.save(tree.image());
     }
 
     private void rest(long nowMillis) {

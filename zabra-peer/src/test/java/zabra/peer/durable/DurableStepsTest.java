@@ -70,7 +70,10 @@ class DurableStepsTest {
                     new DurableSteps(
                             log,
                             snapshots,
-                            new ReplacedData(disk, disk, home, _ -> {}, Runnable::run),
+                            new ReplacedData(
+                                    new Snapshots(disk, disk, Snapshots.Compression.NONE),
+                                    home,
+                                    _ -> {}),
                             epochs,
                             new MembershipFiles(disk),
                             recovery,

@@ -13,6 +13,7 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.storage.DelegatingDisk;
 import zabra.storage.DiskFile;
 import zabra.storage.SimulatedDisk;
+import zabra.storage.Snapshots;
 import zabra.storage.TxnLog;
 import zabra.storage.TxnLogOptions;
 import zabra.storage.TxnLogReader;
@@ -35,6 +36,12 @@ class LogWriterTest implements LogHost {
     private final LogWriter writer =
             new LogWriter(
                     new TxnLog(new ObservedDisk(), new TxnLogOptions(0, 0, true)),
+                    new Snapshots(
+                                    new SimulatedDisk(),
+                                    new SimulatedDisk(),
+                                    Snapshots.Compression.NONE)
+                            .room()
+                            .log(),
                     _ -> StepResult.DONE,
                     LogWriter.SYNC_BYTES_MAX,
                     this);

@@ -24,6 +24,7 @@ import zabra.peer.exchange.TreeLock;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
+import zabra.peer.port.SnapshotPort;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
@@ -31,6 +32,7 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
 import zabra.protocol.txn.Txn;
@@ -85,7 +87,24 @@ final class SessionBookkeepingTest {
                 PrepareOptions.DEFAULT,
                 1,
                 ensemble(2, clients),
-                new PeerPorts(clock, new FakeJournal(), null, new SplittableRandom(1), events));
+                new PeerPorts(
+                        clock,
+                        new FakeJournal(),
+                        new NoSnapshots(),
+                        new SplittableRandom(1),
+                        events));
+    }
+
+    private static final class NoSnapshots implements SnapshotPort {
+        @Override
+        public boolean isBusy() {
+            return true;
+        }
+
+        @Override
+        public void save(StateImage image) {
+            throw new AssertionError("no snapshot is due");
+        }
     }
 
     private static Ensemble ensemble(long lastLogged, MemberOptions clients) {

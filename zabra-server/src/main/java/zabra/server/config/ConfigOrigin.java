@@ -159,6 +159,11 @@ public final class ConfigOrigin {
         return given.containsKey(EnsembleKeys.MEMBER_ADMIT);
     }
 
+    /** Whether {@code snapSizeLimitInKb} is set, to any value. */
+    public boolean hasSnapshotSize() {
+        return given.containsKey(StorageKeys.SNAP_SIZE);
+    }
+
     boolean hasPurgeInterval() {
         return given.containsKey(StorageKeys.PURGE_INTERVAL);
     }

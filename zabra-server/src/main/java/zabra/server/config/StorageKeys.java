@@ -79,7 +79,10 @@ final class StorageKeys {
             KEYS.prefixed("snapSizeLimitInKb", SIZE_LIMIT, 4_194_304L)
                     .live()
                     .provedBy(START)
-                    .means("the same limit by the size of the log, in KiB; 0 or less: no limit");
+                    .means(
+                            "the same limit by the size of the log, in KiB; 0 or less: no limit."
+                                + " Without this key, a [small volume](operations.md#disks) lowers"
+                                + " the limit");
     static final Applied<Long> LOG_SIZE =
             KEYS.prefixed("txnLogSizeLimitInKb", SIZE_LIMIT, -1L)
                     .provedBy(START)

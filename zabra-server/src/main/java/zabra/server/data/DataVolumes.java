@@ -18,6 +18,7 @@ import zabra.storage.DiskRoom;
 import zabra.storage.DurableFiles;
 import zabra.storage.FailureText;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.RoomUse;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
 
@@ -101,20 +102,15 @@ public final class DataVolumes {
     /** What the server could free on the file system of a directory; 0 if that is unknown. */
     private static long unneededBytes(DataDirs dirs, int retain, Path directory) {
         try {
-            DiskRoom.Unneeded unneeded =
-                    DiskRoom.unneeded(
-                            new FileSystemDisk(dirs.snapshotFiles(), false),
-                            new FileSystemDisk(dirs.logFiles(), false),
-                            retain);
-            return (sharesVolume(directory, dirs.snapshotFiles()) ? unneeded.snapshotBytes() : 0)
-                    + (sharesVolume(directory, dirs.logFiles()) ? unneeded.logBytes() : 0);
+            return RoomUse.of(
+                            FileSystemDisk.unchecked(directory),
+                            FileSystemDisk.unchecked(dirs.snapshotFiles()),
+                            FileSystemDisk.unchecked(dirs.logFiles()),
+                            retain)
+                    .olderBytes();
         } catch (IOException | StorageException e) {
             return 0;
         }
-    }
-
-    private static boolean sharesVolume(Path one, Path other) throws IOException {
-        return one.equals(other) || Files.getFileStore(one).equals(Files.getFileStore(other));
     }
 
     private static boolean isFull(Path directory) {
@@ -156,16 +152,9 @@ public final class DataVolumes {
             }
             DirectoryIdentity.verify(dirs, config.identity());
             DiskRoom room = new Snapshots(snapshots, logs, config.storage().compression()).room();
-            room.change(
-                    Optional.of(
-                            new DiskRoom.Options(
-                                    config.purge().retain(),
-                                    DiskRoom.BYTES_MIN,
-                                    Runnable::run,
-                                    LOG::warn,
-                                    LOG::warn)));
-            room.make(snapshots);
-            room.make(logs);
+            room.reportTo(LOG::warn, LOG::warn);
+            room.change(StartupInputs.room(config));
+            room.make();
         } catch (IOException | StorageException e) {
             LOG.warn("Old files cannot be purged before the start: {}", FailureText.of(e));
         }

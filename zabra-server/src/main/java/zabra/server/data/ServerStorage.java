@@ -11,83 +11,62 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Autocreate;
 import zabra.consensus.zab.ZabState;
+import zabra.peer.durable.DataWriters;
 import zabra.peer.durable.DurableStep;
-import zabra.peer.durable.DurableSteps;
 import zabra.peer.durable.LogWriter;
-import zabra.peer.durable.RecoveredMembership;
-import zabra.peer.durable.RecoveredState;
-import zabra.peer.durable.Repair;
+import zabra.peer.durable.ServerDisks;
+import zabra.peer.durable.StartOutcome;
 import zabra.peer.durable.StepResult;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.network.DiskSyncStorage;
 import zabra.peer.replica.Replica;
 import zabra.protocol.Zxid;
-import zabra.server.config.ConfigUpdate;
-import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.DiskStats;
 import zabra.server.run.Fatal;
 import zabra.server.run.HeapLayout;
 import zabra.server.run.JournalThread;
-import zabra.server.run.ParallelRecovery;
-import zabra.server.run.ServerExit;
 import zabra.server.run.SnapshotThread;
-import zabra.server.run.StartException;
 import zabra.server.telemetry.events.RestoreLog;
 import zabra.server.telemetry.events.ServerEvents;
 import zabra.storage.DamagedData;
 import zabra.storage.Disk;
 import zabra.storage.DurableFiles;
-import zabra.storage.EpochFiles;
-import zabra.storage.ExclusionFile;
-import zabra.storage.MembershipFiles;
-import zabra.storage.NewestLog;
-import zabra.storage.Recovery;
-import zabra.storage.RecoveryOptions;
-import zabra.storage.ReplacedData;
+import zabra.storage.NeededFiles;
 import zabra.storage.RestoreMark;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
-import zabra.storage.TrialStart;
 import zabra.storage.TxnLog;
-import zabra.storage.UnfinishedCopy;
 import zabra.tree.ChunkLayout;
 import zabra.tree.DataTree;
 
-/** Recovers the tree from disk, and owns the threads that write the log and the snapshots. */
+/** Starts on the files of a server, and owns the threads that write the log and the snapshots. */
 public final class ServerStorage {
     private static final Logger LOG = LoggerFactory.getLogger(ServerStorage.class);
 
     private final ServerConfig config;
-    private final DiskFactory disks;
+    private final ServerDisks disks;
     private final DiskStats stats = new DiskStats();
     private final Disk snapshotDisk;
     private final Disk logDisk;
     private final Snapshots files;
-    private final EpochFiles epochs;
-    private final MembershipFiles memberships;
-    private DataTree tree;
+    private final DataTree tree;
     private final ChunkLayout chunks;
     private final long seed;
-    private final Recovery.Recovered recovered;
+    private final Optional<StartOutcome.Member> member;
     private final JournalThread journal;
     private final SnapshotThread snapshots;
     private final Scrubber scrubber;
-    private final TrialStart trial;
-    private final RestoreLog restores;
-
-    /** Empty in a single server. */
-    private final Optional<Autocreate> autocreate;
+    private final NeededFiles needed;
 
     /** The last transaction that this process has loaded from its files. */
     private volatile long loadedZxid;
 
     /** Why the server has started without data; empty once it has copied a leader's state. */
-    private volatile Optional<Abstention> abstention = Optional.empty();
+    private volatile Optional<Abstention> abstention;
 
     private boolean writing;
     private boolean journalStopped;
@@ -104,33 +83,28 @@ public final class ServerStorage {
      */
     public ServerStorage(
             ServerConfig config,
-            DiskFactory disks,
+            DiskFactory directories,
             WatchedLog watched,
             ServerEvents events,
             Fatal fatal)
             throws IOException {
         this.config = config;
-        this.disks = disks;
-        restores = events.restores();
-
-        snapshotDisk = disk(config.dirs().snapshotFiles());
-        boolean oneDirectory = config.dirs().logFiles().equals(config.dirs().snapshotFiles());
-        logDisk = oneDirectory ? snapshotDisk : disk(config.dirs().logFiles());
-        boolean digests = config.tree().tree().digest();
-        files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
-        epochs = new EpochFiles(files.room().forLog(snapshotDisk));
-        memberships = new MembershipFiles(files.room().forLog(snapshotDisk));
+        disks =
+                StartupInputs.disks(
+                        config.dirs(), path -> directories.open(path, config.dirs().autocreate()));
+        snapshotDisk = disks.snapshots();
+        logDisk = disks.logs();
         chunks = HeapLayout.ofThisJvm();
         // A seed that clients cannot know: names cannot be made to collide.
         seed = ThreadLocalRandom.current().nextLong();
-        tree = emptyTree();
-        Path data = config.dirs().data();
-        Disk home = Files.isWritable(data) ? disk(data) : snapshotDisk;
-
-        RecoveryOptions options = ExclusionFile.restrict(config.storage().recovery(), snapshotDisk);
-        autocreate = config.ensemble().map(member -> Repair.autocreate(options, member.mayBegin()));
-        RecoveryOptions own = autocreate.isPresent() ? Repair.ofMember(options) : options;
-        Recovery recovery = recovery(own);
+        ServerStart start = new ServerStart(this::emptyTree, watched, stats);
+        DataWriters writers =
+                new DataWriters(
+                        disks,
+                        StartupInputs.options(config),
+                        start,
+                        task -> snapshots().execute(task));
+        files = writers.snapshots();
         snapshots =
                 new SnapshotThread(
                         files,
@@ -138,124 +112,43 @@ public final class ServerStorage {
                         config.purge().interval().toMillis(),
                         stats,
                         fatal);
-        ReplacedData replaced = new ReplacedData(snapshotDisk, logDisk, home, LOG::warn, snapshots);
-        watched.refuseWriter();
-        recovered = recoverOrAwaitRepair(recovery, replaced, watched, events);
-        watched.acceptOwnChanges();
-        changePurge(config);
-        replaced.finishLater();
-        loadedZxid = Math.max(0, recovered.lastZxid());
-        durable.set(recovered.lastZxid());
+        StartOutcome.Starts found = start.run(writers, snapshots, events);
+        tree = found.tree();
+        member = found.member();
+        abstention = member.flatMap(own -> own.state().abstention());
+        loadedZxid = Math.max(0, found.recovered().lastZxid());
+        durable.set(found.recovered().lastZxid());
+        if (member.isPresent()) {
+            announce(member.get().state(), events.restores());
+        }
         countSetAside();
-        TxnLog log =
-                new TxnLog(
-                        files.room().forLog(logDisk),
-                        config.storage().log(),
-                        files.logListener(own));
         journal =
                 new JournalThread(
-                        log,
-                        new DurableSteps(
-                                log,
-                                files,
-                                replaced,
-                                epochs,
-                                memberships,
-                                recovery,
-                                digests,
-                                this::emptyTree),
+                        writers.log(),
+                        files.room().log(),
+                        writers.steps(),
                         config.storage().fsyncWarningMillis(),
                         stats,
                         fatal);
         scrubber = new Scrubber(config.storage().scrub(), this, files, snapshotDisk, logDisk);
-        trial = new TrialStart(snapshotDisk, logDisk, config.storage().recovery());
+        needed = new NeededFiles(snapshotDisk, logDisk);
     }
 
-    private Recovery recovery(RecoveryOptions options) throws IOException {
-        return new Recovery(snapshotDisk, logDisk, disk(config.dirs().log()), options);
-    }
-
-    private Recovery.Recovered recoverOrAwaitRepair(
-            Recovery recovery, ReplacedData replaced, WatchedLog watched, ServerEvents events)
-            throws IOException {
-        try {
-            UnfinishedCopy.discard(
-                    snapshotDisk,
-                    logDisk,
-                    shortened ->
-                            replaced.save(
-                                    "The file \"copying\" marks the data as incomplete",
-                                    shortened));
-            RecoveredState state = new RecoveredState(tree, config.tree().tree().digest());
-            Recovery.Recovered found = recoverUnlessInUse(recovery, state, watched);
-            long mismatches = state.finish();
-            Optional<StorageException> loss = NewestLog.findLoss(snapshotDisk, logDisk);
-            if (mismatches > 0 && loss.isPresent()) {
-                // The snapshot and this log are of two histories. That tree has never existed.
-                throw loss.get();
-            }
-            events.countDigestMismatches(mismatches);
-            stats.snapshotsDamaged(state.damagedSnapshots());
-            NewestLog.recordFound(snapshotDisk, logDisk);
-            if (autocreate.isPresent()) {
-                found = Repair.unlessNew(found, tree, autocreate.get(), snapshotDisk, logDisk);
-            }
-            if (found.lastZxid() < 0) {
-                tree = emptyTree();
-                abstention = Optional.of(Abstention.EMPTY);
-            }
-            return found;
-        } catch (StorageException e) {
-            if (!isRepairable(e, config, snapshotDisk)) {
-                throw e;
-            }
-            abstention = Optional.of(Repair.abstention(e));
-            logWaiting(e);
-            tree = emptyTree();
-            files.expectRepair(LOG::warn);
-            stats.damage().setUnrepaired(true);
-            return Repair.NO_DATA;
+    private void announce(ZabState state, RestoreLog restores) throws IOException {
+        if (isEmpty() && !config.ensemble().orElseThrow().observer()) {
+            LOG.info(
+                    "No data: this server does not vote until it has copied the state of the"
+                            + " others{}",
+                    state.autocreate() == Autocreate.FALSE
+                            ? ""
+                            : ", or until they have reported that they have no data either");
         }
-    }
-
-    /** The end of a log that another process is writing can look like damage. */
-    private Recovery.Recovered recoverUnlessInUse(
-            Recovery recovery, RecoveredState state, WatchedLog watched) throws IOException {
-        try {
-            return recover(recovery.guardedBy(watched::refuseWriter), state);
-        } catch (StorageException e) {
-            watched.refuseWriter();
-            throw e;
-        }
-    }
-
-    private static void logWaiting(StorageException failure) {
-        if (failure.kind() == StorageException.Kind.DAMAGED) {
-            LOG.error(
-                    "The data of this server is damaged: {}. The server does not vote or serve"
-                        + " until it has copied the state of a leader. Without a leader it leaves"
-                        + " its snapshots and logs as they are. Check the disk",
-                    failure.problem());
-        } else {
-            LOG.error(
-                    "This server does not vote or serve until it has copied the state of a leader."
-                        + " It waits for the other voters, and leaves its files as they are. {}",
-                    failure.getMessage());
-        }
+        restores.begin(state, RestoreMark.read(snapshotDisk));
     }
 
     /** Whether the server has started without files that it once had, and still lacks a copy. */
     private boolean awaitsRepair() {
         return abstention.filter(why -> why != Abstention.EMPTY).isPresent();
-    }
-
-    /** Whether a server starts after this failure of its recovery, and copies a leader's state. */
-    public static boolean isRepairable(
-            StorageException failure, ServerConfig config, Disk snapshots) throws IOException {
-        Optional<EnsembleConfig> member = config.ensemble();
-        return member.isPresent()
-                && Repair.isPossible(
-                        failure, snapshots, member.get().membership(), member.get().sid());
     }
 
     void countSetAside() {
@@ -266,109 +159,9 @@ public final class ServerStorage {
         }
     }
 
-    private Disk disk(Path directory) throws IOException {
-        return disks.open(directory, config.dirs().autocreate());
-    }
-
-    private Recovery.Recovered recover(Recovery recovery, RecoveredState state) throws IOException {
-        long start = System.nanoTime();
-        TimedRecovery timed = new TimedRecovery(state);
-        Recovery.Recovered found = ParallelRecovery.recover(recovery, timed);
-        stats.recovered(timed.snapshotNanos(), timed.logNanos(), found.txnCount());
-        LOG.info(
-                "Recovered {} from snapshot {} and {} transactions: {} znodes, {} sessions, {} ms",
-                Zxid.toString(found.lastZxid()),
-                found.snapshotZxid() < 0 ? "none" : Zxid.toString(found.snapshotZxid()),
-                found.txnCount(),
-                tree.znodeCount(),
-                tree.sessions().size(),
-                (System.nanoTime() - start) / 1_000_000);
-        return found;
-    }
-
-    /** Prepares the storage of a standalone server. All recovered data counts as committed. */
-    public void beginAlone() throws IOException {
-        if (recovered.lastZxid() < 0) {
-            throw new StorageException(
-                    StorageException.Kind.MISSING,
-                    config.dirs().data()
-                            + " holds no data and db.autocreate is false: restore the data, or"
-                            + " create an empty file named initialize in "
-                            + config.dirs().log()
-                            + " to begin with an empty database");
-        }
-        tree.forgetEnsemble();
-        if (recovered.snapshotZxid() < 0) {
-            writeFirst(tree);
-        } else if (recovered.txnCount() > 0) {
-            snapshots.save(tree.image());
-        }
-    }
-
-    /** Writes at once, because logs must never exist without a snapshot. */
-    private void writeFirst(DataTree state) throws IOException {
-        try {
-            files.write(state.image());
-        } catch (IOException e) {
-            throw new StartException(
-                    ServerExit.SNAPSHOT,
-                    "the first snapshot cannot be written: " + e.getMessage(),
-                    e);
-        }
-    }
-
-    /**
-     * Prepares the storage of an ensemble member. The end of its log may be uncommitted, so it is
-     * not saved in a snapshot yet.
-     *
-     * @return its initial Zab state
-     */
-    public ZabState beginMember(EnsembleConfig member) throws IOException {
-        if (recovered.lastZxid() >= 0) {
-            if (recovered.snapshotZxid() < 0) {
-                writeFirst(emptyTree());
-            }
-        } else if (!member.observer() && !awaitsRepair()) {
-            files.expectCopy();
-            LOG.info(
-                    "No data: this server does not vote until it has copied the state of the"
-                            + " others{}",
-                    autocreate.orElseThrow() == Autocreate.FALSE
-                            ? ""
-                            : ", or until they have reported that they have no data either");
-        }
-        EpochFiles.Epochs found = epochs.load(recovered.lastZxid());
-        Optional<Membership> proposed = proposed(member);
-        long epoch = Zxid.epoch(proposed.orElse(member.membership()).version());
-        if (epoch > found.accepted()) {
-            // The data was lost, and the list of members was not. Versions of that list must grow.
-            epochs.writeAccepted(epoch);
-        }
-        ZabState state =
-                new ZabState(
-                        recovered.lastZxid(),
-                        tree.lastZxid(),
-                        Math.max(found.accepted(), epoch),
-                        found.current(),
-                        autocreate.orElseThrow(),
-                        proposed,
-                        ExclusionFile.read(snapshotDisk),
-                        abstention,
-                        Repair.newestSnapshot(snapshotDisk, logDisk));
-        restores.begin(state, RestoreMark.read(snapshotDisk));
-        return state;
-    }
-
-    /**
-     * A change of the members that was logged, and was not known to be committed. Data that comes
-     * from a ZooKeeper has it beside the configuration.
-     */
-    private Optional<Membership> proposed(EnsembleConfig member) throws IOException {
-        // A damaged log may have the change.
-        long logged = awaitsRepair() ? Long.MAX_VALUE : recovered.lastZxid();
-        return memberships.read().isPresent() || member.update().isEmpty()
-                ? RecoveredMembership.proposed(memberships, logged)
-                : ConfigUpdate.proposed(member.update().get(), member.membership());
+    /** What a member of an ensemble has found at its start. */
+    public StartOutcome.Member member() {
+        return member.orElseThrow();
     }
 
     /** The state recovered. */
@@ -384,16 +177,21 @@ public final class ServerStorage {
         return snapshots;
     }
 
-    /** Applies the keys of the purge, which also decide what a disk that runs short loses. */
+    /** Applies the keys that decide what a purge deletes, and what a disk that runs short loses. */
     public void changePurge(ServerConfig next) {
-        int retain = next.purge().retain();
-        long logBytes = next.storage().log().preallocateBytes();
-        snapshots.changePurge(retain, next.purge().interval().toMillis());
-        files.room()
-                .change(
-                        next.isPurgeOff()
-                                ? Optional.empty()
-                                : Optional.of(snapshots.roomOptions(retain, logBytes)));
+        snapshots.changePurge(next.purge().retain(), next.purge().interval().toMillis());
+        files.room().change(StartupInputs.room(next));
+    }
+
+    /** What the snapshots and logs take on the volume of one of the two directories. Any thread. */
+    public long ownBytes(Path directory) throws IOException {
+        return files.room()
+                .ownBytes(directory.equals(config.dirs().logFiles()) ? logDisk : snapshotDisk);
+    }
+
+    /** The likely size of the next snapshot. Any thread. */
+    public long nextSnapshotBytes() {
+        return files.room().log().nextSnapshotBytes();
     }
 
     /** Where the snapshot of this transaction is, once it is written. */
@@ -439,25 +237,12 @@ public final class ServerStorage {
      */
     public boolean tryNextStart() throws IOException {
         files.checkNewestIsOwn(loadedZxid);
-        if (trial.haveFilesChanged(files.generation()) || isOpenLogReplaced()) {
+        if (needed.haveFilesChanged(files.generation()) || isOpenLogReplaced()) {
             scrubber.request();
         }
-        trial.run(durable.get(), config.ensemble().isPresent());
-        if (config.ensemble().isPresent()) {
-            checkProposed(config.ensemble().get());
-        }
+        NextStartTrial.require(disks, StartupInputs.options(config), durable.get());
         scrubber.forgetRemovedFiles();
         return !scrubber.hasOpenRequest() && !stats.damage().isUnrepaired();
-    }
-
-    /** Reads what {@link #proposed} reads, but deletes nothing. */
-    private void checkProposed(EnsembleConfig member) throws IOException {
-        Optional<MembershipFiles.Stored> stored = memberships.read();
-        if (stored.isPresent()) {
-            var _ = RecoveredMembership.next(stored.get());
-        } else if (member.update().isPresent()) {
-            var _ = ConfigUpdate.proposed(member.update().get(), member.membership());
-        }
     }
 
     /** Fails if a start after a crash could not close the log. */
@@ -474,13 +259,17 @@ public final class ServerStorage {
             throw new IOException(
                     file + " is not writable. Give the file back to the server's user");
         }
-        return !trial.reaches(end.get());
+        return !needed.reaches(end.get());
     }
 
     /** Fails unless both directories take a new file. One thread at a time. */
     public void probeDisks() throws IOException {
         for (Disk disk : Stream.of(snapshotDisk, logDisk).distinct().toList()) {
-            DurableFiles.probe(disk, "write-probe");
+            files.room()
+                    .withRoom(() -> {
+                        DurableFiles.probe(disk, "write-probe");
+                        return true;
+                    });
         }
     }
 

@@ -34,7 +34,7 @@ public final class DiskStats {
         afterChange = action;
     }
 
-    void filesChanged() {
+    public void filesChanged() {
         mayHaveNewLog = true;
         afterChange.run();
     }

@@ -12,6 +12,7 @@ import zabra.peer.durable.DurableSteps;
 import zabra.peer.durable.LogHost;
 import zabra.peer.durable.LogWriter;
 import zabra.peer.durable.StepResult;
+import zabra.storage.LogRoom;
 import zabra.storage.TxnLog;
 
 /**
@@ -39,9 +40,15 @@ public final class JournalThread {
      * @param warnMillis a longer sync logs a warning
      */
     public JournalThread(
-            TxnLog log, DurableSteps steps, long warnMillis, DiskStats stats, Fatal fatal) {
+            TxnLog log,
+            LogRoom room,
+            DurableSteps steps,
+            long warnMillis,
+            DiskStats stats,
+            Fatal fatal) {
         this.log = log;
-        this.writer = new LogWriter(log, steps::perform, LogWriter.SYNC_BYTES_MAX, new Host());
+        this.writer =
+                new LogWriter(log, room, steps::perform, LogWriter.SYNC_BYTES_MAX, new Host());
         this.warnMillis = warnMillis;
         this.stats = stats;
         this.fatal = fatal;

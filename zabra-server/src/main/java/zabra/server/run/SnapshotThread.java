@@ -1,6 +1,7 @@
 package zabra.server.run;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ import zabra.peer.port.SnapshotPort;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.ImageReleasedException;
 import zabra.protocol.snapshot.StateImage;
-import zabra.storage.DiskRoom;
+import zabra.storage.LogRoom;
 import zabra.storage.PageCache;
 import zabra.storage.Snapshots;
 
@@ -33,9 +34,6 @@ public final class SnapshotThread implements SnapshotPort, Executor {
     /** Native calls are linked after this idle time, so they do not delay the start. */
     private static final long LULL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A job without an image, which only wakes the thread. */
-    private static final Job LOOK_UP = new Job(null, 0, null);
-
     /**
      * An image, and the generation of the history that it shows.
      *
@@ -49,8 +47,7 @@ public final class SnapshotThread implements SnapshotPort, Executor {
     private volatile Purge purge;
     private final DiskStats stats;
     private final Fatal fatal;
-    private final BlockingQueue<Job> queue = new LinkedBlockingQueue<>();
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
     private final Thread thread;
 
     /** Images that are to be written. */
@@ -90,22 +87,33 @@ public final class SnapshotThread implements SnapshotPort, Executor {
         Purge next = new Purge(retain, intervalMillis);
         if (!next.equals(purge)) {
             purge = next;
-            queue.add(LOOK_UP);
+            wakeUp();
         }
+    }
+
+    private void wakeUp() {
+        queue.add(() -> {});
     }
 
     /** Lets a running snapshot finish, then ends the thread. */
     public void stop() throws InterruptedException {
         stopping = true;
-        queue.add(LOOK_UP);
+        wakeUp();
         thread.join();
     }
 
-    /** Runs other slow work on the files. A stop waits for that work. */
+    /**
+     * Runs other slow work on the files, after the snapshots that came before. A stop waits for
+     * that work.
+     */
     @Override
     public void execute(Runnable task) {
-        tasks.add(task);
-        queue.add(LOOK_UP);
+        queue.add(task);
+    }
+
+    @Override
+    public Optional<LogRoom> logRoom() {
+        return Optional.of(snapshots.room().log());
     }
 
     @Override
@@ -141,7 +149,13 @@ public final class SnapshotThread implements SnapshotPort, Executor {
             progressNanos = System.nanoTime();
         }
         held.add(image);
-        queue.add(new Job(image, snapshots.generation(), asked));
+        Job job = new Job(image, snapshots.generation(), asked);
+        queue.add(() -> {
+            write(job);
+            stats.filesChanged();
+            held.remove(image);
+            waiting.decrementAndGet();
+        });
     }
 
     /**
@@ -162,17 +176,11 @@ public final class SnapshotThread implements SnapshotPort, Executor {
         long wait = LULL_NANOS;
         try {
             while (!stopping || !queue.isEmpty()) {
-                Job job = queue.poll(wait, TimeUnit.NANOSECONDS);
+                Runnable job = queue.poll(wait, TimeUnit.NANOSECONDS);
                 if (job == null) {
                     PageCache.link();
-                } else if (job.image != null) {
-                    write(job);
-                    stats.filesChanged();
-                    held.remove(job.image);
-                    waiting.decrementAndGet();
-                }
-                for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-                    task.run();
+                } else {
+                    job.run();
                 }
                 if (!purge.equals(planned)) {
                     planned = purge;
@@ -202,9 +210,9 @@ public final class SnapshotThread implements SnapshotPort, Executor {
         return now;
     }
 
-    /** Pauses, unless the server is stopping. */
+    /** Pauses, unless the server is stopping, or the log waits for this snapshot. */
     private void rest(long nanos) {
-        if (!stopping) {
+        if (!stopping && snapshots.room().log().state() == LogRoom.State.WRITES) {
             LockSupport.parkNanos(nanos);
         }
     }
@@ -255,7 +263,7 @@ public final class SnapshotThread implements SnapshotPort, Executor {
 
     private void purge(int retain, long purgeIntervalMillis) {
         try {
-            int deleted = snapshots.purge(retain, this::damaged);
+            int deleted = snapshots.purge(retain, damaged -> reportDamaged(stats, damaged));
             if (deleted > 0) {
                 stats.filesChanged();
                 LOG.info("Purged {} old files, keeping {} snapshots", deleted, retain);
@@ -268,19 +276,8 @@ public final class SnapshotThread implements SnapshotPort, Executor {
         }
     }
 
-    /**
-     * Options with which this thread deletes files for the log, and which report as a purge does.
-     */
-    public DiskRoom.Options roomOptions(int retain, long logBytes) {
-        return new DiskRoom.Options(retain, logBytes, this, this::warnOfRoom, this::damaged);
-    }
-
-    private void warnOfRoom(String warning) {
-        stats.filesChanged();
-        LOG.warn(warning);
-    }
-
-    private void damaged(String snapshot) {
+    /** A purge has met a damaged snapshot. */
+    public static void reportDamaged(DiskStats stats, String snapshot) {
         stats.snapshotsDamaged(1);
         LOG.warn("{}. It does not count as one of the snapshots kept. Check the disk", snapshot);
     }

@@ -33,7 +33,7 @@ final class RoomForAStartTest {
     @ParameterizedTest
     @CsvSource({
         "'', true",
-        "autopurge.snapRetainCount=4, false",
+        "autopurge.snapRetainCount=4, true",
         "autopurge.purgeInterval=0, false"
     })
     void filesThatTheServerWouldDeleteCountAsRoom(String line, boolean fits, @TempDir Path home)

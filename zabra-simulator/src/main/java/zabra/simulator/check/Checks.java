@@ -41,6 +41,7 @@ public final class Checks {
     private boolean oneHistory = true;
     private boolean judgesDisks = true;
     private long operations;
+    private long largestTreeBytes;
 
     /**
      * @param previous the transaction before it; 0 for none. It is the same in every log, because
@@ -139,6 +140,12 @@ public final class Checks {
     /** How often the servers took each branch. One that they never took is absent. */
     public Map<RareBranch, Long> branches() {
         return branches;
+    }
+
+    /** Notes the size of a tree's snapshot, and returns the largest size of the whole run. */
+    public long largestTreeBytes(long bytes) {
+        largestTreeBytes = Math.max(largestTreeBytes, bytes);
+        return largestTreeBytes;
     }
 
     public LastCopyStays lastCopy() {

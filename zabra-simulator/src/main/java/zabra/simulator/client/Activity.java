@@ -39,12 +39,14 @@ final class Activity {
         this.life = life;
         this.dice = dice;
         this.script = new Script(client.name(), dice);
+
         this.habits = habits;
         this.thinkMicrosMax = thinkMicrosMax;
         this.candidates = candidates;
     }
 
-    void start() {
+    void start(int valueBytesMax) {
+        script.setValueBytesMax(valueBytesMax);
         life.after(thinkMicrosMax, this::think);
     }
 

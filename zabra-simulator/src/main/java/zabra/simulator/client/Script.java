@@ -22,6 +22,8 @@ final class Script {
 
     static final List<String> LOGINS = List.of("ann:a", "bob:b");
 
+    private static final int VALUE_BYTES_MAX = 1_500;
+
     private static final int PERSISTENT = 0;
     static final int EPHEMERAL = 1;
     static final int SEQUENTIAL = 2;
@@ -58,6 +60,7 @@ final class Script {
     private final String member;
     private final Dice dice;
     private long writes;
+    private int valueBytesMax = VALUE_BYTES_MAX;
 
     /**
      * @param path for messages: the first one of the request
@@ -103,7 +106,23 @@ final class Script {
     byte[] value() {
         byte[] text = (client + "-" + writes++).getBytes(StandardCharsets.UTF_8);
         // Some fill more than a sector of a disk.
-        return dice.oneIn(8) ? Arrays.copyOf(text, dice.between(100, 1500)) : text;
+        return dice.oneIn(8) ? Arrays.copyOf(text, dice.between(100, VALUE_BYTES_MAX)) : text;
+    }
+
+    /** A few znodes get large values again and again, if this size is above the usual one. */
+    void setValueBytesMax(int bytes) {
+        valueBytesMax = bytes;
+    }
+
+    private Request rewrite(String path) {
+        if (valueBytesMax <= VALUE_BYTES_MAX) {
+            return setData(path);
+        }
+        byte[] text = value();
+        byte[] data = new byte[dice.between(VALUE_BYTES_MAX, valueBytesMax)];
+        dice.nextBytes(data);
+        System.arraycopy(text, 0, data, 0, text.length);
+        return Requests.setData(path, data, ANY_VERSION);
     }
 
     private byte[] anyValue() {
@@ -134,7 +153,7 @@ final class Script {
 
     Request write() {
         return switch (dice.between(0, 19)) {
-            case 0, 1, 2 -> setData(dice.pick(DATA));
+            case 0, 1, 2 -> rewrite(dice.pick(DATA));
             case 3, 4 -> create("/queue/n-", SEQUENTIAL);
             case 5 -> create(member, EPHEMERAL);
             case 6 -> create("/members/m-", EPHEMERAL_SEQUENTIAL);

@@ -1,8 +1,8 @@
 package zabra.simulator.client;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Member;
 import zabra.peer.access.StoredAccess;
@@ -82,7 +82,11 @@ public final class ScriptedClient {
 
     /** The value is filled up with zeros. */
     public Operation set(String path, int bytes) {
-        byte[] data = Arrays.copyOf(script.value(), bytes);
+        byte[] text = script.value();
+        byte[] data = new byte[bytes];
+        // Zeros would take no room in a saved copy.
+        new SplittableRandom(bytes).nextBytes(data);
+        System.arraycopy(text, 0, data, 0, Math.min(text.length, bytes));
         return client.ask(Requests.setData(path, data, Requests.ANY_VERSION));
     }
 

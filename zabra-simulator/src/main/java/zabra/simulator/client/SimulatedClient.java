@@ -149,7 +149,7 @@ public final class SimulatedClient {
     }
 
     /** Draws its habits, connects, and begins to make random requests. */
-    public void start() {
+    public void start(int valueBytesMax) {
         habits = Habits.draw(dice.named("habits"));
         xids = habits.xids();
         if (dice.oneIn(3) && logins.isEmpty()) {
@@ -157,7 +157,7 @@ public final class SimulatedClient {
         }
         activity = new Activity(this, life, dice, habits, thinkMicrosMax, candidates);
         life.after(dice.between(0L, 1_000_000L), this::dial);
-        activity.start();
+        activity.start(valueBytesMax);
     }
 
     /** Asks for nothing any more and gives up its session without a word. */

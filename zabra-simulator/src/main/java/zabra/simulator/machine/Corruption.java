@@ -1,14 +1,9 @@
 package zabra.simulator.machine;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import zabra.consensus.quorum.Membership;
-import zabra.peer.durable.Repair;
+import zabra.peer.durable.StartOutcome;
 import zabra.simulator.world.Trace;
-import zabra.storage.StorageException;
 
 /** Flips bits in the files of one machine, and knows whether the files await a repair. */
 public final class Corruption {
@@ -42,12 +37,9 @@ public final class Corruption {
             bits.add(bit(file, machine.dice().between(0, files.usedBytes(file) - 1)));
         }
         bits.forEach(MachineFiles.Bit::flip);
-        try {
-            Optional<StorageException> damage = files.damage();
-            awaitsRepair = damage.isPresent() && isRepairable(damage.get());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        awaitsRepair =
+                machine.trial() instanceof StartOutcome.Abstains abstains
+                        && abstains.problem().isPresent();
         if (awaitsRepair) {
             trace.line(machine.name(), "has flipped bits: " + bits);
         } else {
@@ -89,11 +81,9 @@ public final class Corruption {
         return awaitsRepair;
     }
 
-    /** Whether a server whose recovery has failed goes on, and copies a leader's state. */
-    boolean awaitsRepairOf(StorageException failure) throws IOException {
-        boolean awaits = (awaitsRepair || decayed) && isRepairable(failure);
-        awaitsRepair |= awaits;
-        return awaits;
+    /** Whether a fault of the simulation explains why a recovery has failed. */
+    boolean explainsDamage() {
+        return awaitsRepair || decayed;
     }
 
     /** The next start may find that files are missing. */
@@ -123,11 +113,5 @@ public final class Corruption {
     private MachineFiles.Bit bit(String file, int offset) {
         return new MachineFiles.Bit(
                 machine.files().diskOf(file), file, offset, machine.dice().between(0, 7));
-    }
-
-    private boolean isRepairable(StorageException failure) throws IOException {
-        Membership members = machine.place().membership();
-        return members != null
-                && Repair.isPossible(failure, machine.disk(), members, machine.sid());
     }
 }

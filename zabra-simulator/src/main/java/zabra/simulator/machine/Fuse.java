@@ -93,6 +93,13 @@ final class Fuse {
         }
 
         @Override
+        public boolean makeHole(String name, long from, long to) throws IOException {
+            boolean[] made = new boolean[1];
+            change("make a hole in " + name, () -> made[0] = super.makeHole(name, from, to));
+            return made[0];
+        }
+
+        @Override
         public void delete(String name) throws IOException {
             change("delete " + name, () -> super.delete(name));
         }

@@ -13,6 +13,11 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Autocreate;
 import zabra.consensus.zab.handover.LinkProbes;
+import zabra.peer.durable.ServerDisks;
+import zabra.peer.durable.StartHost;
+import zabra.peer.durable.StartOptions;
+import zabra.peer.durable.StartOutcome;
+import zabra.peer.durable.Startup;
 import zabra.peer.replica.ZabAdapter;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
@@ -56,6 +61,7 @@ public final class Machine {
     private final Drive logDrive;
     private final Drive dataDrive;
     private final Corruption corruption;
+    private final DiskSizes sizes;
     private final int lanes;
     private final boolean oneDirectory;
     private final NavigableSet<Long> startMillis = new TreeSet<>();
@@ -103,6 +109,7 @@ public final class Machine {
         logDrive = new Drive(time, hardware, options.syncMicrosMax());
         dataDrive = new Drive(time, hardware, options.syncMicrosMax());
         corruption = new Corruption(this, trace);
+        sizes = new DiskSizes(this);
         lanes = hardware.oneIn(2) ? 1 : hardware.between(2, 3);
         oneDirectory = hardware.oneIn(3);
         files = MachineFiles.empty(name, oneDirectory);
@@ -158,6 +165,15 @@ public final class Machine {
 
     MachineFiles files() {
         return files;
+    }
+
+    DiskSizes sizes() {
+        return sizes;
+    }
+
+    /** Counts from the next start. */
+    public void setVolumes(Volumes next) {
+        sizes.change(next);
     }
 
     public Corruption corruption() {
@@ -253,6 +269,7 @@ public final class Machine {
 
     private void recover() {
         leaveEarlierStarts();
+        sizes.start();
         try {
             server = new ServerProcess(this, life, fuse, network, tampering);
             corruption.serverStarted();
@@ -367,10 +384,6 @@ public final class Machine {
         return needsId;
     }
 
-    Autocreate autocreate() {
-        return autocreate;
-    }
-
     public LiveSettings live() {
         return live;
     }
@@ -450,9 +463,33 @@ public final class Machine {
                         .containsQuorum(new TreeSet<>(some.stream().map(Machine::sid).toList()));
     }
 
-    RecoveryOptions recovery() {
+    public StartOptions startOptions() {
+        boolean agreed = autocreate == Autocreate.AGREED;
         boolean creates = autocreate == Autocreate.TRUE || place.membership() == null;
-        return new RecoveryOptions(false, creates, autocreate == Autocreate.AGREED);
+        return new StartOptions(
+                new RecoveryOptions(false, creates, agreed),
+                options.snapshots().compression(),
+                true,
+                options.log().files(),
+                sizes.volumes().room(options.log().files()),
+                Optional.ofNullable(place.membership())
+                        .map(members ->
+                                new StartOptions.Member(
+                                        sid(), members, agreed, StartOptions.ForeignChange.NONE)));
+    }
+
+    /** How a start would end now. Changes nothing. */
+    StartOutcome trial() {
+        try {
+            StartHost host = new SimulatedStart(this, () -> new DataTree(MachineOptions.TREE));
+            return Startup.trial(
+                    new ServerDisks(disk(), logDisk()).map(tampering::disk),
+                    startOptions(),
+                    host,
+                    false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
@@ -610,13 +647,17 @@ public final class Machine {
     /** Whether a server runs, and nothing hinders it or its disks. */
     public boolean isHealthy() {
         boolean dataDiskWorks = !dataDrive.hangs() && !dataDiskFull;
-        // A single server needs its data disk only for snapshots.
         return isUp()
                 && !isSlow()
                 && !stopping
                 && !corruption.awaitsRepair()
                 && !logDrive.hangs()
-                && (dataDiskWorks || place.membership() == null);
+                && (dataDiskWorks || managesWithoutDataDisk());
+    }
+
+    /** A single server needs its data disk only for snapshots. A small log needs those. */
+    public boolean managesWithoutDataDisk() {
+        return place.membership() == null && sizes.volumes().logRoomBytes() == 0;
     }
 
     public boolean hasHangingLog() {
@@ -681,6 +722,7 @@ public final class Machine {
 
     void diskFailed(String what, IOException cause) {
         trace.line(life.name(), "ends: " + what + ": " + cause.getMessage());
+        sizes.stopped(cause);
         end(false);
     }
 

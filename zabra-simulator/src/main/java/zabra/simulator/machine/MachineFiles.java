@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.peer.durable.RecoveredState;
+import zabra.simulator.check.Violation;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
@@ -17,7 +19,7 @@ import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
 import zabra.storage.ReplacedData;
 import zabra.storage.SimulatedDisk;
-import zabra.storage.StorageException;
+import zabra.storage.Snapshots;
 import zabra.storage.TrialDisk;
 import zabra.tree.DataTree;
 
@@ -118,14 +120,15 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
                 : -1;
     }
 
-    /** Why a server would not recover. */
-    Optional<StorageException> damage() throws IOException {
-        try {
-            long _ = digest();
-            return Optional.empty();
-        } catch (StorageException e) {
-            return Optional.of(e);
-        }
+    /** The files and their sizes, for a message. */
+    String describe() {
+        return disks().stream()
+                .map(disk ->
+                        disk.list().stream().map(name -> name + " " + disk.usedBytes(name)).toList()
+                                + ", "
+                                + disk.freeBytes()
+                                + " bytes free")
+                .collect(Collectors.joining("; "));
     }
 
     /** The digests of the data and of each saved copy, also of one that the next start finishes. */
@@ -133,7 +136,11 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
         List<Long> digests = new ArrayList<>(List.of(digest()));
         try (TrialDisk home = new TrialDisk(data);
                 TrialDisk logs = new TrialDisk(log)) {
-            new ReplacedData(home, data == log ? home : logs, home, _ -> {}, Runnable::run)
+            new ReplacedData(
+                            new Snapshots(
+                                    home, data == log ? home : logs, Snapshots.Compression.NONE),
+                            home,
+                            _ -> {})
                     .finishLater();
             for (ReplacedData.Copy copy : ReplacedData.copies(home)) {
                 SimulatedDisk restored = new SimulatedDisk(copy.name());
@@ -155,8 +162,15 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
 
     private long digest(Disk snapshots, Disk logs) throws IOException {
         DataTree tree = new DataTree(MachineOptions.TREE);
-        new RecoveredTree(server, tree)
-                .from(new Recovery(snapshots, logs, RecoveryOptions.DEFAULT));
+        RecoveredState state =
+                new RecoveredState(
+                        tree,
+                        true,
+                        message -> {
+                            throw new Violation("digest after recovery", server + ": " + message);
+                        });
+        new Recovery(snapshots, logs, RecoveryOptions.DEFAULT).recover(state);
+        state.finish();
         return tree.digest();
     }
 

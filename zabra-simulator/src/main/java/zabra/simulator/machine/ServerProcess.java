@@ -3,19 +3,17 @@ package zabra.simulator.machine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
-import zabra.consensus.zab.Abstention;
-import zabra.consensus.zab.Autocreate;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.Peer;
+import zabra.peer.durable.DataWriters;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
 import zabra.peer.durable.Journal;
-import zabra.peer.durable.RecoveredMembership;
-import zabra.peer.durable.Repair;
+import zabra.peer.durable.ServerDisks;
+import zabra.peer.durable.StartOutcome;
 import zabra.peer.durable.StepResult;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.LiveMembership;
@@ -40,19 +38,8 @@ import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
 import zabra.simulator.world.VirtualTime;
-import zabra.storage.Disk;
-import zabra.storage.EpochFiles;
-import zabra.storage.ExclusionFile;
 import zabra.storage.HistoryLocator;
-import zabra.storage.MembershipFiles;
-import zabra.storage.NewestLog;
-import zabra.storage.Recovery;
-import zabra.storage.RecoveryOptions;
-import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
-import zabra.storage.StorageException;
-import zabra.storage.TxnLog;
-import zabra.storage.UnfinishedCopy;
 import zabra.tree.ChunkLayout;
 import zabra.tree.DataTree;
 import zabra.tree.acl.Acls;
@@ -77,16 +64,16 @@ final class ServerProcess {
     private final Checks checks;
     private final Tampering tampering;
     private final long treeSeed;
-    private DataTree tree;
+    private final DataTree tree;
     private final Peer peer;
     private final SimulatedConnections connections;
     private final Processor processor;
     private final SimulatedThread replicaThread;
     private final List<SimulatedLane> lanes = new ArrayList<>();
-    private final Disk data;
-    private final Disk logs;
+    private final ServerDisks disks;
+    private final SimulatedStorageThreads storageThreads;
+    private SimulatedSnapshots saving;
     private final boolean alone;
-    private final Autocreate autocreate;
 
     /** Null for a server alone. */
     private final LiveMembership membership;
@@ -116,48 +103,38 @@ final class ServerProcess {
         this.checks = machine.checks();
         this.tampering = tampering;
         this.treeSeed = dice.nextLong();
-        MachineOptions options = machine.options();
         MachineOptions.Place place = machine.place();
         alone = place.membership() == null;
         processor = machine.processor();
         replicaThread = processor.thread(ServerThread.REPLICA);
-        data = tampering.disk(fuse.on(machine.disk()));
-        boolean oneDirectory = machine.logDisk() == machine.disk();
-        logs = oneDirectory ? data : tampering.disk(fuse.on(machine.logDisk()));
-
-        tree = newTree();
-        RecoveryOptions allowed = ExclusionFile.restrict(machine.recovery(), data);
-        autocreate = Repair.autocreate(allowed, machine.autocreate() == Autocreate.AGREED);
-        RecoveryOptions own = alone ? allowed : Repair.ofMember(allowed);
-        Recovery recovery = new Recovery(data, logs, own);
-        Snapshots snapshots = new Snapshots(data, logs, options.snapshots().compression());
-        EpochFiles epochs = new EpochFiles(data);
-        SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
-        ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace, saving);
-        Found found = recoverOrAwaitRepair(recovery, snapshots, replaced, epochs);
-        Recovery.Recovered recovered = found.recovered();
-        durable = recovered.lastZxid();
-
-        MembershipFiles members = new MembershipFiles(data);
-        Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
+        disks =
+                new ServerDisks(machine.disk(), machine.logDisk())
+                        .map(disk -> tampering.disk(fuse.on(disk)));
+        storageThreads =
+                new SimulatedStorageThreads(
+                        machine, dice.named("writer"), task -> saving.execute(task));
+        SimulatedStart start = new SimulatedStart(machine, this::newTree);
+        DataWriters files = new DataWriters(disks, machine.startOptions(), start, storageThreads);
+        Snapshots snapshots = files.snapshots();
+        saving = new SimulatedSnapshots(machine, snapshots, dice);
+        StartOutcome.Starts found = start.run(files, loaded -> saving.save(loaded.image()));
+        tree = found.tree();
+        durable = found.recovered().lastZxid();
+        if (tampering.savesWhatItFinds() && durable >= 0) {
+            snapshots.write(tree.image());
+        }
+        Memberships memberships = alone ? null : found.member().orElseThrow().memberships();
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
-        TxnLog log = new TxnLog(logs, options.log().files(), snapshots.logListener(own));
-        replaced.finishLater();
-        DurableSteps steps =
-                new DurableSteps(
-                        log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
-        Journal journal = journal(log, steps, fuse);
+        Journal journal = journal(files, fuse);
         ServerSettings settings = machine.settings(alone ? null : memberships.current());
         connections = connections(snapshots, network, settings.network());
-        Ensemble ensemble = alone ? null : ensemble(settings, state(found, memberships));
-        peer = peer(settings, ensemble, journal, saving);
+        Ensemble ensemble = alone ? null : ensemble(settings, found.member().orElseThrow().state());
+        peer = peer(settings, ensemble, journal);
         processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
         if (alone) {
-            if (recovered.txnCount() > 0 && recovered.snapshotZxid() >= 0) {
-                saving.save(tree.image());
-            }
+
             peer.replica().execute(peer.replica()::closeOrphans);
             show();
         } else {
@@ -171,64 +148,6 @@ final class ServerProcess {
         wake();
     }
 
-    /** What was on the disk; no epochs for a server alone. */
-    private record Found(
-            Recovery.Recovered recovered,
-            EpochFiles.Epochs epochs,
-            Optional<Abstention> abstention) {}
-
-    private Found recoverOrAwaitRepair(
-            Recovery recovery, Snapshots snapshots, ReplacedData replaced, EpochFiles epochs)
-            throws IOException {
-        try {
-            UnfinishedCopy.discard(
-                    data, logs, shortened -> replaced.save("The copy is unfinished", shortened));
-            return recover(recovery, snapshots, epochs);
-        } catch (StorageException e) {
-            if (!machine.corruption().awaitsRepairOf(e)) {
-                throw e;
-            }
-            machine.trace("is damaged: " + e.problem());
-            tree = newTree();
-            snapshots.expectRepair(machine::trace);
-            return withoutData(epochs, Repair.abstention(e));
-        }
-    }
-
-    private Found withoutData(EpochFiles epochs, Abstention why) throws IOException {
-        EpochFiles.Epochs stored = epochs.load(-1);
-        checks.damaged(name, stored.accepted(), stored.current());
-        return new Found(Repair.NO_DATA, stored, Optional.of(why));
-    }
-
-    private Found recover(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
-            throws IOException {
-        RecoveredTree recovering = new RecoveredTree(name, tree);
-        Recovery.Recovered recovered = recovering.from(recovery);
-        NewestLog.recordFound(data, logs);
-        if (!alone) {
-            recovered = Repair.unlessNew(recovered, tree, autocreate, data, logs);
-        }
-        if (recovered.lastZxid() < 0) {
-            tree = newTree();
-            machine.corruption().filesLost();
-            snapshots.expectCopy();
-            return withoutData(epochs, Abstention.EMPTY);
-        }
-        if (recovered.snapshotZxid() < 0 || tampering.savesWhatItFinds()) {
-            snapshots.write(tree.image());
-        }
-        EpochFiles.Epochs stored = alone ? null : epochs.load(recovered.lastZxid());
-        checks.recovered(
-                name,
-                Math.max(0, recovered.snapshotZxid()),
-                recovering.log(),
-                alone ? -1 : machine.acceptedEpoch(),
-                alone ? -1 : machine.epochOnDisk("currentEpoch"));
-        machine.corruption().repaired();
-        return new Found(recovered, stored, Optional.empty());
-    }
-
     private SimulatedConnections connections(
             Snapshots snapshots, Network network, NetworkOptions options) {
         return new SimulatedConnections(
@@ -238,14 +157,15 @@ final class ServerProcess {
                 options,
                 dice,
                 new DiskSyncStorage(
-                        data,
-                        logs,
+                        disks.snapshots(),
+                        disks.logs(),
                         snapshots,
                         HistoryLocator.SNAPSHOT_SIZE_FACTOR,
                         tree::snapshotBytes,
                         () -> durable,
                         this::newTree,
                         ZNODE_BYTES_MAX),
+                storageThreads::write,
                 alone ? null : membership::everybody);
     }
 
@@ -258,24 +178,7 @@ final class ServerProcess {
                 machine.needsId());
     }
 
-    private ZabState state(Found found, Memberships memberships) throws IOException {
-        return new ZabState(
-                durable,
-                tree.lastZxid(),
-                found.epochs().accepted(),
-                found.epochs().current(),
-                autocreate,
-                memberships.proposed(),
-                ExclusionFile.read(data),
-                found.abstention(),
-                Repair.newestSnapshot(data, logs));
-    }
-
-    private Peer peer(
-            ServerSettings settings,
-            Ensemble ensemble,
-            Journal journal,
-            SimulatedSnapshots saving) {
+    private Peer peer(ServerSettings settings, Ensemble ensemble, Journal journal) {
         var digests = new DigestAuthProvider("SHA1", Permissions.SUPER_DIGEST);
         Peer made =
                 new Peer(
@@ -318,13 +221,6 @@ final class ServerProcess {
         processor.thread(ServerThread.ACCEPT).run(() -> client.open(tampering));
         clients.add(client);
         return client;
-    }
-
-    private static Memberships memberships(
-            MachineOptions.Place place, MembershipFiles files, long lastZxid) throws IOException {
-        Membership current =
-                files.read().map(RecoveredMembership::current).orElse(place.membership());
-        return new Memberships(current, RecoveredMembership.proposed(files, lastZxid));
     }
 
     /** All trees of one incarnation hash alike: one may become another. */
@@ -458,11 +354,13 @@ final class ServerProcess {
 
     // ---- the journal
 
-    private Journal journal(TxnLog log, DurableSteps steps, Fuse fuse) {
+    private Journal journal(DataWriters files, Fuse fuse) {
+        DurableSteps steps = files.steps();
         SimulatedLogThread thread =
                 new SimulatedLogThread(
                         machine,
-                        log,
+                        files.log(),
+                        files.snapshots().room().log(),
                         step -> {
                             beginning(step);
                             return steps.perform(step);
@@ -517,6 +415,10 @@ final class ServerProcess {
             }
             case DurableStep.Install(long zxid, _, _, boolean containsOld) -> {
                 durable = zxid;
+                if (machine.oldZooKeeper().isPresent()) {
+                    // A leader sends no digest to a ZooKeeper.
+                    checks.copies().sendsState(name, _ -> false);
+                }
                 checks.installed(name, zxid, !containsOld);
                 checks.took(RareBranch.SNAPSHOT_SYNC);
             }

@@ -11,5 +11,8 @@ public enum ServerThread {
     QUORUM,
     SNAPSHOT,
     /** Those that send a history or a state to a learner, or receive one. */
-    SYNC
+    SYNC,
+
+    /** Writes a state to the disk while the state arrives. */
+    SYNC_WRITER
 }

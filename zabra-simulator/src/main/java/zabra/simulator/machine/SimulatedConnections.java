@@ -3,6 +3,7 @@ package zabra.simulator.machine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
@@ -47,6 +48,7 @@ final class SimulatedConnections {
             NetworkOptions options,
             Dice dice,
             SyncStorage storage,
+            Executor stateWriter,
             Supplier<Membership> membership) {
         this.machine = machine;
         this.life = life;
@@ -65,7 +67,7 @@ final class SimulatedConnections {
                                 dialer,
                                 dialer,
                                 new OneByOne(),
-                                new SimulatedSyncThreads(machine, dice, storage),
+                                new SimulatedSyncThreads(machine, dice, storage, stateWriter),
                                 storage,
                                 new Log()));
     }

@@ -1,6 +1,8 @@
 package zabra.simulator.machine;
 
 import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -8,6 +10,7 @@ import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.LogHost;
 import zabra.peer.durable.LogWriter;
 import zabra.peer.durable.StepResult;
+import zabra.storage.LogRoom;
 import zabra.storage.TxnLog;
 
 /**
@@ -17,6 +20,9 @@ import zabra.storage.TxnLog;
 final class SimulatedLogThread implements LogHost {
     /** The time to wake up, and to go on after the disk has answered. */
     private static final long SWITCH_MICROS = 10;
+
+    private static final Set<LogWriter.Work> NEEDS_DISK =
+            EnumSet.of(LogWriter.Work.SYNC, LogWriter.Work.MAKE_ROOM, LogWriter.Work.TASK);
 
     private final Machine machine;
     private final Processor processor;
@@ -36,6 +42,7 @@ final class SimulatedLogThread implements LogHost {
     SimulatedLogThread(
             Machine machine,
             TxnLog log,
+            LogRoom room,
             LogWriter.Steps steps,
             LongSupplier bytesRead,
             LongConsumer durable,
@@ -44,7 +51,7 @@ final class SimulatedLogThread implements LogHost {
         this.processor = machine.processor();
         this.thread = processor.thread(ServerThread.LOG);
         int syncBytesMax = machine.options().log().writer().syncBytesMax();
-        this.writer = new LogWriter(log, steps, syncBytesMax, this);
+        this.writer = new LogWriter(log, room, steps, syncBytesMax, this);
         this.bytesRead = bytesRead;
         this.durable = durable;
         this.performed = performed;
@@ -56,13 +63,13 @@ final class SimulatedLogThread implements LogHost {
 
     /** Works until the writer needs the disk, or has nothing to do. */
     private void run() {
-        while (writer.next() != LogWriter.Work.SYNC && writer.next() != LogWriter.Work.TASK) {
+        while (!NEEDS_DISK.contains(writer.next())) {
             if (!work()) {
                 awake = false;
                 return;
             }
         }
-        if (writer.next() == LogWriter.Work.SYNC) {
+        if (writer.next() != LogWriter.Work.TASK) {
             machine.logDrive().sync(thread, this::workOnDisk);
         } else {
             // A step may change the files of both disks.

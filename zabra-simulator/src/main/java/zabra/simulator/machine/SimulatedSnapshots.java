@@ -1,11 +1,14 @@
 package zabra.simulator.machine;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import zabra.peer.port.SnapshotPort;
 import zabra.protocol.snapshot.ImageReleasedException;
 import zabra.protocol.snapshot.StateImage;
 import zabra.simulator.world.Dice;
+import zabra.storage.LogRoom;
 import zabra.storage.Snapshots;
 
 /**
@@ -15,8 +18,9 @@ import zabra.storage.Snapshots;
  * <p>As in the server, a failure only ends this snapshot, because the log has everything.
  */
 final class SimulatedSnapshots implements SnapshotPort, Executor {
-    private static final int RETAIN = 3;
+
     private static final long READ_MICROS_MAX = 2_000_000;
+    private static final long SMALL_READ_MICROS_MAX = 50_000;
 
     private final Machine machine;
     private final Processor processor;
@@ -24,6 +28,12 @@ final class SimulatedSnapshots implements SnapshotPort, Executor {
     private final Snapshots snapshots;
     private final Dice dice;
     private boolean busy;
+
+    /**
+     * The work that has come, in its order. The first is running, and calls {@link #next} at its
+     * end.
+     */
+    private final ArrayDeque<Runnable> work = new ArrayDeque<>();
 
     /** Null when it is written or given up. */
     private StateImage held;
@@ -39,6 +49,11 @@ final class SimulatedSnapshots implements SnapshotPort, Executor {
         this.thread = processor.thread(ServerThread.SNAPSHOT);
         this.snapshots = snapshots;
         this.dice = dice;
+    }
+
+    @Override
+    public Optional<LogRoom> logRoom() {
+        return Optional.of(snapshots.room().log());
     }
 
     @Override
@@ -72,18 +87,45 @@ final class SimulatedSnapshots implements SnapshotPort, Executor {
         reading = true;
         progressMillis = processor.monotonicMillis();
         long generation = snapshots.generation();
-        thread.after(
-                dice.between(100L, READ_MICROS_MAX),
-                () -> {
-                    reading = false;
-                    onDisk(() -> write(image, generation));
-                });
+        add(() ->
+                thread.after(
+                        readMicros(),
+                        () -> {
+                            reading = false;
+                            onDisk(() -> write(image, generation));
+                        }));
     }
 
-    /** Writes a saved copy. */
+    /** Writes a saved copy, deletes files, or lets the log go on. */
     @Override
     public void execute(Runnable task) {
-        thread.after(dice.between(100L, READ_MICROS_MAX), task);
+        add(() ->
+                thread.after(
+                        readMicros(),
+                        () -> {
+                            task.run();
+                            next();
+                        }));
+    }
+
+    /** A tree that fits on a small disk is read quickly, unless a fault stalls the thread. */
+    private long readMicros() {
+        boolean small = machine.sizes().volumes().logRoomBytes() > 0;
+        return dice.between(100L, small ? SMALL_READ_MICROS_MAX : READ_MICROS_MAX);
+    }
+
+    private void add(Runnable job) {
+        work.add(job);
+        if (work.size() == 1) {
+            job.run();
+        }
+    }
+
+    private void next() {
+        work.remove();
+        if (!work.isEmpty()) {
+            work.element().run();
+        }
     }
 
     private void onDisk(Runnable step) {
@@ -104,7 +146,9 @@ final class SimulatedSnapshots implements SnapshotPort, Executor {
     private void finish(Snapshots.Unfinished file, long generation) {
         try {
             file.finish(generation);
-            onDisk(this::purge);
+            if (machine.sizes().volumes().purge() == Volumes.Purge.REGULAR) {
+                onDisk(this::purge);
+            }
         } catch (IOException e) {
             failed("finish a snapshot", e);
         }
@@ -114,11 +158,12 @@ final class SimulatedSnapshots implements SnapshotPort, Executor {
     private void end() {
         busy = false;
         held = null;
+        next();
     }
 
     private void purge() {
         try {
-            snapshots.purge(RETAIN);
+            snapshots.purge(machine.sizes().volumes().retain());
         } catch (IOException e) {
             failed("purge", e);
         }

@@ -5,7 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.concurrent.Executor;
 import zabra.peer.network.BlockingPipe;
 import zabra.peer.network.StatePipe;
 import zabra.peer.network.SyncStorage;
@@ -18,19 +20,22 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.simulator.world.Dice;
 import zabra.storage.SnapshotStream;
-import zabra.storage.StorageException;
 
-/** What takes long happens later, all at once. */
+/** Sends a history or a state in several steps, and receives a state. */
 final class SimulatedSyncThreads implements SyncThreads {
     private static final int PIECE_BYTES = 4096;
+    private static final int PARTS_PER_STEP_MAX = 32;
+    private static final long STEP_MICROS_MAX = 2_000;
 
     private final Machine machine;
     private final SimulatedThread thread;
     private final SimulatedThread loop;
     private final Dice dice;
     private final SyncStorage storage;
+    private final Executor writer;
 
-    SimulatedSyncThreads(Machine machine, Dice dice, SyncStorage storage) {
+    SimulatedSyncThreads(Machine machine, Dice dice, SyncStorage storage, Executor writer) {
+        this.writer = writer;
         this.machine = machine;
         this.thread = machine.processor().thread(ServerThread.SYNC);
         this.loop = machine.processor().thread(ServerThread.QUORUM);
@@ -50,33 +55,71 @@ final class SimulatedSyncThreads implements SyncThreads {
 
     @Override
     public void send(Transfer transfer, Wire wire, Progress progress) {
-        Runnable write = () -> write(transfer, (SimulatedWire) wire, progress);
-        thread.after(
-                dice.between(100L, 50_000L),
-                transfer instanceof Transfer.Range ? () -> onDisks(write) : write);
+        Sending sending = new Sending(transfer, (SimulatedWire) wire, progress);
+        sending.later(dice.between(100L, 50_000L));
     }
 
-    private void write(Transfer transfer, SimulatedWire wire, Progress progress) {
-        if (!wire.isOpen()) {
-            return;
-        }
-        try {
-            Output out = new Output(wire);
-            transfer.writeTo(out, storage);
-            out.flush();
-            progress.moved();
-            loop.after(0, progress::done);
-        } catch (IOException | StorageException e) {
-            wire.close();
-        }
-    }
+    /**
+     * One transfer. It keeps its files and its image until the last step. Messages go one by one,
+     * and a state in pieces, with breaks anywhere.
+     */
+    private final class Sending extends ByteArrayOutputStream implements Transfer.Output {
 
-    /** Messages one by one, and a state in pieces, with breaks anywhere. */
-    private static final class Output extends ByteArrayOutputStream implements Transfer.Output {
+        private final Transfer transfer;
         private final SimulatedWire wire;
+        private final Progress progress;
+        private Transfer.Parts parts;
+        private boolean hasParts = true;
+        private int sentBytes;
 
-        Output(SimulatedWire wire) {
+        Sending(Transfer transfer, SimulatedWire wire, Progress progress) {
+            this.transfer = transfer;
             this.wire = wire;
+            this.progress = progress;
+        }
+
+        void later(long micros) {
+            thread.after(
+                    micros,
+                    transfer instanceof Transfer.Range ? () -> onDisks(this::step) : this::step);
+        }
+
+        private void step() {
+            try {
+                try {
+                    if (wire.isOpen() && sendSome()) {
+                        later(dice.between(10L, STEP_MICROS_MAX));
+                        return;
+                    }
+                } catch (IOException e) {
+                    wire.close();
+                }
+                if (parts != null) {
+                    parts.close();
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        /** Returns false when all is sent. */
+        private boolean sendSome() throws IOException {
+            parts = parts == null ? transfer.open(storage) : parts;
+            for (int left = dice.between(1, PARTS_PER_STEP_MAX); left > 0; left--) {
+                if (sentBytes < count) {
+                    int end = Math.min(count, sentBytes + PIECE_BYTES);
+                    wire.writeRaw(Arrays.copyOfRange(buf, sentBytes, end));
+                    sentBytes = end;
+                } else if (hasParts) {
+                    hasParts = parts.writeNext(this);
+                }
+            }
+            progress.moved();
+            boolean more = hasParts || sentBytes < count;
+            if (!more) {
+                loop.after(0, progress::done);
+            }
+            return more;
         }
 
         @Override
@@ -87,14 +130,6 @@ final class SimulatedSyncThreads implements SyncThreads {
         @Override
         public OutputStream stream() {
             return this;
-        }
-
-        @Override
-        public void flush() {
-            for (int at = 0; at < count; at += PIECE_BYTES) {
-                wire.writeRaw(Arrays.copyOfRange(buf, at, Math.min(count, at + PIECE_BYTES)));
-            }
-            reset();
         }
     }
 
@@ -137,7 +172,7 @@ final class SimulatedSyncThreads implements SyncThreads {
                         new EmptyVisitor(),
                         Integer.MAX_VALUE);
                 done = true;
-                ReceivedState state = storage.readState(zxid, pipe, Runnable::run);
+                ReceivedState state = storage.readState(zxid, pipe, writer);
                 loop.after(0, () -> receiver.received(state.tree(), state.length()));
             } catch (EOFException e) {
                 // More will come.

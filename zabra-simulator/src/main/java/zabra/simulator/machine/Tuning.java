@@ -22,7 +22,8 @@ public record Tuning(
         Writes writes,
         int votersMin,
         LiveSettings live,
-        boolean shortRepliesWait) {
+        boolean shortRepliesWait,
+        Volumes volumes) {
     public static final Tuning USUAL =
             new Tuning(
                     Timers.USUAL,
@@ -31,7 +32,8 @@ public record Tuning(
                     Writes.USUAL,
                     2,
                     LiveSettings.USUAL,
-                    false);
+                    false,
+                    Volumes.USUAL);
 
     /**
      * @param initLimit in ticks, as is {@code syncLimit}
@@ -103,7 +105,8 @@ public record Tuning(
                 new Writes(dice.nextBoolean(), !dice.oneIn(4)),
                 dice.oneIn(4) ? 1 : 2,
                 LiveSettings.draw(dice),
-                dice.named("long replies").oneIn(4));
+                dice.named("long replies").oneIn(4),
+                Volumes.draw(dice.named("volumes")));
     }
 
     /** With ZooKeeper's timing, each silent fault lasts for these limits. */
@@ -114,12 +117,20 @@ public record Tuning(
                         Math.min(timers.syncLimit, Timers.USUAL.syncLimit),
                         timers.electionWaitMillis);
         return new Tuning(
-                shorter, connections, transfers, writes, votersMin, live, shortRepliesWait);
+                shorter,
+                connections,
+                transfers,
+                writes,
+                votersMin,
+                live,
+                shortRepliesWait,
+                volumes);
     }
 
     /** A single voter gives no leases. */
     Tuning withTwoVoters() {
-        return new Tuning(timers, connections, transfers, writes, 2, live, shortRepliesWait);
+        return new Tuning(
+                timers, connections, transfers, writes, 2, live, shortRepliesWait, volumes);
     }
 
     NetworkOptions network(int tickMillis) {

@@ -107,7 +107,8 @@ final class Stage {
                         usual.writes(),
                         usual.votersMin(),
                         usual.live(),
-                        false);
+                        false,
+                        usual.volumes());
         return new MachineOptions(
                 TICK_MILLIS,
                 new MachineOptions.Log(

@@ -31,7 +31,7 @@ final class CapacityCheck {
                 config.map(known -> known.tree().prepare()).orElse(PrepareOptions.DEFAULT);
         List<Usage> all =
                 new ArrayList<>(TreeCapacity.measure(tree, requests.frameBytesMax(), options));
-        all.addAll(DiskCapacity.measure(dirs));
+        all.addAll(DiskCapacity.measure(dirs, config, tree.snapshotBytes()));
         all.sort(Comparator.comparing(Usage::kind).thenComparingDouble(usage -> -usage.share()));
         Set<CapacityKind> seen = EnumSet.noneOf(CapacityKind.class);
         for (Usage usage : all) {

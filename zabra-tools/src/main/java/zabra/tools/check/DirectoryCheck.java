@@ -14,7 +14,13 @@ import java.util.Optional;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
+import zabra.peer.durable.FullLog;
 import zabra.peer.durable.RecoveredState;
+import zabra.peer.durable.ServerDisks;
+import zabra.peer.durable.StartHost;
+import zabra.peer.durable.StartOptions;
+import zabra.peer.durable.StartOutcome;
+import zabra.peer.durable.Startup;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.text.Sizes;
@@ -26,7 +32,7 @@ import zabra.server.data.DataVolumes;
 import zabra.server.data.HiddenProcesses;
 import zabra.server.data.MissingLog;
 import zabra.server.data.OwnerProcess;
-import zabra.server.data.ServerStorage;
+import zabra.server.data.StartupInputs;
 import zabra.server.data.WatchedLog;
 import zabra.server.selfcheck.capacity.TreeCapacity;
 import zabra.server.selfcheck.capacity.Usage;
@@ -36,9 +42,10 @@ import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
+import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
 import zabra.storage.TrialDisk;
-import zabra.storage.UnfinishedCopy;
+import zabra.storage.TxnLogOptions;
 import zabra.tools.data.DataLocation;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
@@ -54,6 +61,20 @@ final class DirectoryCheck {
 
     private static final long CLOCK_MILLIS = 60_000;
     private static final TreeOptions EVERYTHING = new TreeOptions(true, false, true);
+
+    private static final StartOptions WITHOUT_CONFIG =
+            new StartOptions(
+                    RecoveryOptions.DEFAULT,
+                    Snapshots.Compression.NONE,
+                    true,
+                    TxnLogOptions.DEFAULT,
+                    Optional.empty(),
+                    Optional.empty());
+    private static final String COPIES =
+            "There is no data yet: this server copies it from the leader.";
+    private static final String WAITS =
+            "Zabra starts, but it does not vote or serve until it has copied the data of a leader."
+                    + " Keep the other servers running.";
 
     private final DataDirs dirs;
     private final Optional<ServerConfig> config;
@@ -77,18 +98,33 @@ final class DirectoryCheck {
     }
 
     /** The recovered data, and the warnings of the recovery. */
-    private static final class Trial implements Recovery.Target {
-        private final DataTree tree;
+    private static final class Trial implements StartHost, Recovery.Target {
+        private final TreeOptions options;
         private final List<String> wrongDigests = new ArrayList<>();
         private final List<String> damaged = new ArrayList<>();
         private final List<String> removed = new ArrayList<>();
-        private final RecoveredState state;
-        private Recovery.Recovered recovered;
+        private RecoveredState state;
         private long lastMillis;
 
         Trial(TreeOptions options) {
-            tree = new DataTree(options);
-            state = new RecoveredState(tree, options.digest(), wrongDigests::add);
+            this.options = options;
+        }
+
+        @Override
+        public DataTree emptyTree() {
+            return new DataTree(options);
+        }
+
+        @Override
+        public Recovery.Recovered load(Recovery recovery, RecoveredState loading)
+                throws IOException {
+            state = loading;
+            return recovery.recover(this);
+        }
+
+        @Override
+        public void digestDiffers(String message) {
+            wrongDigests.add(message);
         }
 
         @Override
@@ -144,7 +180,13 @@ final class DirectoryCheck {
                                             + ".",
                                     "Correct dataLogDir, or mount its volume."));
                 } else if (Files.isDirectory(dirs.snapshotFiles())) {
-                    evaluate(open(occupant.isPresent() || attempt > 1));
+                    Trial trial =
+                            new Trial(config.map(known -> known.tree().tree()).orElse(EVERYTHING));
+                    StartOutcome outcome = start(trial, occupant.isPresent() || attempt > 1);
+                    if (mayBeChanging(outcome) && triesAgain(attempt)) {
+                        continue;
+                    }
+                    report(trial, outcome);
                 } else {
                     missing();
                 }
@@ -160,7 +202,7 @@ final class DirectoryCheck {
                 return;
             } catch (StorageException e) {
                 if (!triesAgain(attempt)) {
-                    reportRefused(e);
+                    report.add(refusal(e));
                     return;
                 }
             } catch (NoSuchFileException e) {
@@ -238,28 +280,46 @@ final class DirectoryCheck {
         }
     }
 
-    private void reportRefused(StorageException failure) {
-        if (failure.kind() == StorageException.Kind.DAMAGED && isRepairable(failure)) {
-            report.add(
-                    kind(failure)
-                            .found(
-                                    failure.problem() + ".",
-                                    "Check the disk. Zabra starts, but it does not vote or serve"
-                                            + " until it has copied the data of a leader. Keep the"
-                                            + " other servers running."));
-        } else {
-            report.add(kind(failure).found(failure.getMessage() + ".", ""));
+    private static boolean mayBeChanging(StartOutcome outcome) {
+        return outcome instanceof StartOutcome.Refuses
+                || (outcome instanceof StartOutcome.Abstains abstains
+                        && abstains.problem().isPresent());
+    }
+
+    private void report(Trial trial, StartOutcome outcome) throws IOException {
+        switch (outcome) {
+            case StartOutcome.Refuses(StorageException problem) -> report.add(refusal(problem));
+            case StartOutcome.Abstains abstains when abstains.problem().isPresent() ->
+                    report.add(waiting(abstains.problem().get()));
+            case StartOutcome.Starts starts when starts.droppedCopy() && !isInUse() ->
+                    report.add(
+                            FindingKind.DATA_MISSING.found(
+                                    dirs.snapshotFiles().resolve("copying")
+                                            + " marks the data as incomplete, so a start moves the"
+                                            + " data into a saved copy.",
+                                    starts.member().isPresent()
+                                            ? WAITS
+                                            : "Restore a backup, or delete that file if the data is"
+                                                    + " complete."));
+            case StartOutcome.Abstains _ -> {
+                permissions();
+                report.add(FindingKind.DATA_NEW.fine(COPIES));
+            }
+            case StartOutcome.HasData data -> evaluate(trial, data);
         }
     }
 
-    private boolean isRepairable(StorageException failure) {
-        try {
-            return config.isPresent()
-                    && ServerStorage.isRepairable(
-                            failure, config.get(), new FileSystemDisk(dirs.snapshotFiles(), false));
-        } catch (IOException unreadable) {
-            return false;
-        }
+    private static Finding refusal(StorageException failure) {
+        return kind(failure).found(failure.getMessage() + ".", "");
+    }
+
+    private static Finding waiting(StorageException failure) {
+        String cause =
+                failure.kind() == StorageException.Kind.DAMAGED
+                        ? "Check the disk. "
+                        : "If dataDir or dataLogDir is wrong or not mounted, correct that."
+                                + " Otherwise ";
+        return kind(failure).found(failure.problem() + ".", cause + WAITS);
     }
 
     private static FindingKind kind(StorageException failure) {
@@ -318,7 +378,7 @@ final class DirectoryCheck {
             report.add(
                     FindingKind.DATA_NEW.fine(
                             config.get().ensemble().isPresent()
-                                    ? "There is no data yet: this server copies it from the leader."
+                                    ? COPIES
                                     : "There is no data yet: the server begins with an empty"
                                             + " database."));
         } else {
@@ -329,42 +389,35 @@ final class DirectoryCheck {
         }
     }
 
-    private Trial open(boolean mayBeInUse) throws IOException {
-        boolean one = dirs.logFiles().equals(dirs.snapshotFiles());
-        try (TrialDisk snapshots = new TrialDisk(new FileSystemDisk(dirs.snapshotFiles(), false));
-                TrialDisk logs =
-                        one
-                                ? snapshots
-                                : new TrialDisk(new FileSystemDisk(dirs.logFiles(), false))) {
-
-            if (mayBeInUse) {
-                snapshots.freeze();
-                logs.freeze();
+    private StartOutcome start(Trial trial, boolean mayBeInUse) throws IOException {
+        ServerDisks disks =
+                StartupInputs.disks(
+                        dirs,
+                        path ->
+                                path.endsWith(dirs.logFiles().getFileName())
+                                        ? new FileSystemDisk(path, false)
+                                        : FileSystemDisk.unchecked(path));
+        StartOptions options = config.map(StartupInputs::options).orElse(WITHOUT_CONFIG);
+        StartOutcome outcome = Startup.trial(disks, options, trial, mayBeInUse);
+        if (config.isEmpty() && outcome instanceof StartOutcome.HasData data) {
+            // The directory may be that of a member.
+            try (TrialDisk snapshots = new TrialDisk(disks.snapshots())) {
+                new EpochFiles(snapshots).load(data.recovered().lastZxid());
             }
-            UnfinishedCopy.discard(snapshots, logs, _ -> {});
-            Trial trial = new Trial(config.map(known -> known.tree().tree()).orElse(EVERYTHING));
-            RecoveryOptions options =
-                    config.map(known -> known.storage().recovery()).orElse(RecoveryOptions.DEFAULT);
-            trial.recovered = new Recovery(snapshots, logs, options).recover(trial);
-            trial.state.finish();
-            new EpochFiles(snapshots).load(trial.recovered.lastZxid());
-            return trial;
         }
+        return outcome;
     }
 
-    private void evaluate(Trial trial) throws IOException {
-        Recovery.Recovered recovered = trial.recovered;
-        if (recovered.lastZxid() < 0 && needsData()) {
-            reportNoData();
-            return;
-        }
+    private void evaluate(Trial trial, StartOutcome.HasData data) throws IOException {
+        Recovery.Recovered recovered = data.recovered();
+        DataTree tree = data.tree();
         permissions();
         report.add(
                 FindingKind.DATA_GOOD.fine(
                         "Zabra opens it: "
-                                + trial.tree.znodeCount()
+                                + tree.znodeCount()
                                 + " znodes and "
-                                + trial.tree.sessions().size()
+                                + tree.sessions().size()
                                 + " sessions, up to transaction "
                                 + Zxid.toString(Math.max(0, recovered.lastZxid()))
                                 + "."));
@@ -402,21 +455,36 @@ final class DirectoryCheck {
                                     + "): the clock of this machine, or of the last leader, is"
                                     + " wrong."));
         }
-        space(trial.tree.snapshotBytes());
-        needs(trial.tree);
-        CapacityCheck.check(trial.tree, dirs, config, report);
-        AdministratorCheck.check(trial.tree, config, report);
+        space(tree);
+        needs(tree);
+        CapacityCheck.check(tree, dirs, config, report);
+        AdministratorCheck.check(tree, config, report);
         AdministratorCheck.checkRules(
-                trial.tree, occupant.filter(owner -> !owner.isZooKeeper()).isPresent(), report);
-        config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
+                tree, occupant.filter(owner -> !owner.isZooKeeper()).isPresent(), report);
+        config.ifPresent(known -> memory(tree.heapBytes(), PeerLimits.storedBytesMax(known)));
     }
 
     /** It blocks if a start lacks room, as the status does. It warns if a whole log lacks room. */
-    private void space(long snapshotBytes) {
+    private void space(DataTree tree) throws IOException {
+        long snapshotBytes = tree.snapshotBytes();
         long logBytes =
                 config.map(known -> known.storage().log().preallocateBytes()).orElse(64L << 20);
         long soon = 2 * snapshotBytes + logBytes;
         Optional<String> now = DataVolumes.lackOfRoom(dirs, config, snapshotBytes);
+        if (now.isPresent()
+                && config.filter(known -> !known.isPurgeOff()).isPresent()
+                && FullLog.canBeReplaced(
+                        StartupInputs.disks(dirs, FileSystemDisk::unchecked), tree)) {
+            report.add(
+                    FindingKind.DATA_SPACE
+                            .found(
+                                    "The transaction log fills the disk.",
+                                    "The server replaces its log by a snapshot when it needs the"
+                                            + " room. If you need that log for an undo, enlarge the"
+                                            + " disk first.")
+                            .as(Severity.WARNING));
+            return;
+        }
         now.or(() -> DataVolumes.lackOfRoom(dirs, config, soon, soon))
                 .map(lack ->
                         FindingKind.DATA_SPACE.found(

@@ -161,7 +161,9 @@ public final class Preflight {
     private static boolean hasZabraRunLast(DataDirs dirs) {
         try {
             return OwnerProcess.isLocked(dirs)
-                    || NewestLog.hasNewestSnapshot(FileSystemDisk.forReading(dirs.snapshotFiles()));
+                    || NewestLog.hasZabraWrittenLast(
+                            FileSystemDisk.forReading(dirs.snapshotFiles()),
+                            FileSystemDisk.unchecked(dirs.logFiles()));
         } catch (IOException | StorageException e) {
             // DirectoryCheck has reported a directory that is missing or unreadable.
             return false;

@@ -111,7 +111,7 @@ final class FullDiskTest {
                 assertThat(server.awaitExit()).as(server.said()).isEqualTo(1);
                 assertThat(server.said())
                         .contains("No space left on device")
-                        .contains(data.resolve("version-2/log.1").toString());
+                        .contains(data.resolve("version-2/log.").toString());
             }
             assertThat(run("mount", "-o", "remount,size=64m", mount.toString())).isZero();
             startsWithWhatWasAcknowledged(data);

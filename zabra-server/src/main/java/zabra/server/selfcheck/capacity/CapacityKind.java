@@ -74,7 +74,7 @@ public enum CapacityKind {
             "bytes",
             "The disk of %s",
             "A data disk",
-            "is %d %% full",
+            "needs %d %% of its room for snapshots and logs",
             FindingKind.CAPACITY_DISK),
     CERTIFICATE(
             "certificate",

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import zabra.network.client.ClientListener;
 import zabra.network.timer.PeriodicTask;
@@ -14,6 +15,7 @@ import zabra.peer.limits.WatchLimit;
 import zabra.peer.port.Clock;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.DataFiles;
+import zabra.server.data.ServerStorage;
 
 /**
  * Measures how near a running server is to its limits. Its own thread measures the disks, so a
@@ -27,6 +29,7 @@ public final class CapacityMonitor implements AutoCloseable {
     private final SessionCapacity sessions;
     private final Certificates certificates;
     private final ClientCapacity clients;
+    private final ServerStorage storage;
     private final Clock clock;
     private final PeriodicTask timer = new PeriodicTask("zabra-capacity");
     private volatile List<Usage> disks;
@@ -39,7 +42,9 @@ public final class CapacityMonitor implements AutoCloseable {
             Peer peer,
             ClientListener listener,
             Certificates certificates,
+            ServerStorage storage,
             Clock clock) {
+        this.storage = storage;
         this.config = config;
         this.peer = peer;
         this.certificates = certificates;
@@ -47,7 +52,13 @@ public final class CapacityMonitor implements AutoCloseable {
         sessions = new SessionCapacity(peer, listener);
         clients = new ClientCapacity(listener);
         listener.observe(clients);
-        disks = DiskCapacity.measure(config.get().dirs());
+        disks = measureDisks();
+    }
+
+    private List<Usage> measureDisks() {
+        ServerConfig now = config.get();
+        return DiskCapacity.measure(
+                now.dirs(), Optional.of(now), storage.nextSnapshotBytes(), storage::ownBytes);
     }
 
     public ClientCapacity clients() {
@@ -60,7 +71,7 @@ public final class CapacityMonitor implements AutoCloseable {
                 DISK_PAUSE,
                 () -> {
                     files.measureSoon();
-                    disks = DiskCapacity.measure(config.get().dirs());
+                    disks = measureDisks();
                 });
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import zabra.admin.reports.Reports;
 import zabra.protocol.Printable;
 import zabra.protocol.text.DurationText;
+import zabra.protocol.text.Sizes;
 import zabra.server.telemetry.status.CapacityWarning;
 
 /**
@@ -67,7 +68,11 @@ public record Usage(CapacityKind kind, String subject, long used, long limit, bo
                 kind.measuresTime()
                         ? DurationText.words((limit - used) * 1000)
                         : (long) (100.0 * used / limit);
-        return start + " " + String.format(Locale.ROOT, kind.predicate, amount) + ".";
+        String sizes =
+                kind == CapacityKind.DISK
+                        ? ": " + Sizes.text(used) + " of " + Sizes.text(limit)
+                        : "";
+        return start + " " + String.format(Locale.ROOT, kind.predicate, amount) + sizes + ".";
     }
 
     CapacityWarning forAll() {

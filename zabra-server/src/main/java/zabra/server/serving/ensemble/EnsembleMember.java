@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.ZabOptions;
 import zabra.consensus.zab.ZabState;
@@ -90,12 +89,8 @@ public final class EnsembleMember {
                         member.membership().text(),
                         member.membership().version(),
                         clock.wallMillis());
-        ZabState state = disks.beginMember(member);
-        live =
-                new LiveMembership(
-                        member.self(),
-                        configured,
-                        new Memberships(member.membership(), state.proposed()));
+        ZabState state = disks.member().state();
+        live = new LiveMembership(member.self(), configured, disks.member().memberships());
         network =
                 new QuorumNetwork(
                         member.sid(),

@@ -41,8 +41,10 @@ public final class StoredMembership {
         }
         EnsembleConfig ensemble = config.ensemble().get();
         Optional<MembershipFiles.Stored> found =
-                new MembershipFiles(disks.open(config.dirs().snapshotFiles(), false)).read();
-        if (found.isEmpty() || found.get().version() <= ensemble.membership().version()) {
+                RecoveredMembership.newer(
+                        new MembershipFiles(disks.open(config.dirs().snapshotFiles(), false)),
+                        ensemble.membership());
+        if (found.isEmpty()) {
             return config;
         }
         MembershipFiles.Stored stored = found.get();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +92,9 @@ final class CapacityReportTest {
 
     @Test
     void aDiskThatCannotBeMeasuredWarns(@TempDir Path empty) {
-        Usage usage = DiskCapacity.measure(new DataDirs(empty, empty, false)).getFirst();
+        Usage usage =
+                DiskCapacity.measure(new DataDirs(empty, empty, false), Optional.empty(), 0)
+                        .getFirst();
 
         assertThat(usage.isWarning()).isTrue();
         assertThat(usage.message()).endsWith("version-2 cannot be measured.");

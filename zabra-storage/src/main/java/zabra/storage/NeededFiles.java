@@ -7,11 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Tries the next start on the files of a running server, but reads no data and changes nothing. It
- * remembers the files that the start needs, and so notices when somebody else changes one. One
- * thread.
+ * Remembers the files that the next start of a running server needs, and so notices when somebody
+ * else changes one. One thread.
  */
-public final class TrialStart {
+public final class NeededFiles {
 
     /** The server appends to its newest log, and changes no other file. */
     private record Seen(long size, long modifiedMillis, boolean newestLog) {
@@ -23,48 +22,14 @@ public final class TrialStart {
 
     private final Disk snapshots;
     private final Disk logs;
-    private final RecoveryOptions options;
+
     private Map<String, Seen> seen = Map.of();
     private long seenSnapshot = -1;
     private long seenGeneration = -1;
 
-    public TrialStart(Disk snapshots, Disk logs, RecoveryOptions options) {
+    public NeededFiles(Disk snapshots, Disk logs) {
         this.snapshots = snapshots;
         this.logs = logs;
-        this.options = options;
-    }
-
-    /**
-     * Fails if the start would refuse the files, or would lack the log.
-     *
-     * @param durable the last transaction on disk
-     */
-    public void run(long durable, boolean member) throws IOException {
-        try (TrialDisk ownSnapshots = new TrialDisk(snapshots);
-                TrialDisk ownLogs = logs.equals(snapshots) ? ownSnapshots : new TrialDisk(logs)) {
-            UnfinishedCopy.discard(
-                    ownSnapshots,
-                    ownLogs,
-                    _ -> {
-                        throw new StorageException(
-                                snapshots.describe("copying")
-                                        + " marks the data as incomplete, so a start would delete"
-                                        + " the data. Delete that file");
-                    });
-            new Recovery(ownSnapshots, ownLogs, ExclusionFile.restrict(options, ownSnapshots))
-                    .prepare();
-            Optional<StorageException> loss = NewestLog.findLoss(ownSnapshots, ownLogs);
-            if (loss.isPresent()) {
-                throw new StorageException(
-                        loss.get().problem()
-                                + ". Put that file back. If it is lost, the server writes a"
-                                + " snapshot, and records a new log at the next write");
-            }
-            if (member) {
-                new EpochFiles(ownSnapshots).load(durable);
-                RestoreMark.read(ownSnapshots);
-            }
-        }
     }
 
     /**
