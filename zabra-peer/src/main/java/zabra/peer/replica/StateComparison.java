@@ -2,7 +2,11 @@ package zabra.peer.replica;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.EmptyVisitor;
@@ -24,6 +28,8 @@ import zabra.tree.ZnodeView;
 final class StateComparison {
     private static final byte[] SYSTEM = "/zookeeper/".getBytes(StandardCharsets.UTF_8);
 
+    private static final String CONFIG = "/zookeeper/config";
+
     private final ZnodeView view = new ZnodeView();
     private final long lastLogged;
     private final boolean exact;
@@ -43,6 +49,9 @@ final class StateComparison {
 
     private String difference;
 
+    /** Reads both trees once more. */
+    private final BooleanSupplier sameSystemZnodes;
+
     /**
      * @param committed this server's history is known to be committed up to here
      * @param lastLogged the end of that history; the tree may be behind it
@@ -60,6 +69,11 @@ final class StateComparison {
         this.exact = exact;
         ownZxid = own.lastZxid();
         present = new PastDigest(received.lastZxid(), received.digest());
+        sameSystemZnodes =
+                () ->
+                        own.isUnloaded()
+                                ? ownZxid <= received.lastZxid()
+                                : systemChanges(own).equals(systemChanges(received));
         // A leader proposes only after the history before its epoch is committed.
         reach = Zxid.of(Zxid.epoch(lastLogged), 0);
         reached(received.lastZxid());
@@ -104,8 +118,11 @@ final class StateComparison {
         if (own.last() == Writes.NONE) {
             return true;
         }
-        boolean sameZnodes = own.last() <= ownZxid && hasDigest(own, present);
-        // No digest covers the writes below /zookeeper, so the zxid must reach them.
+
+        // No digest covers the writes below /zookeeper, so those znodes or the zxid must show them.
+        boolean sameZnodes =
+                own.last() <= ownZxid && hasDigest(own, present) && sameSystemZnodes.getAsBoolean();
+
         boolean hadSameZnodes =
                 hasDigest(own, past) && own.last() <= past.zxid() && past.zxid() <= present.zxid();
         return difference == null
@@ -179,6 +196,24 @@ final class StateComparison {
                         }
                     }
                 });
+    }
+
+    /** The last changes of each znode below /zookeeper, other than the members and the id. */
+    private static Map<String, List<Long>> systemChanges(DataTree tree) {
+        Map<String, List<Long>> changes = new HashMap<>();
+        tree.accept(
+                new EmptyVisitor() {
+                    @Override
+                    public void znode(ZnodeRecord znode) {
+                        if (isSystem(znode) && !znode.path().equals(CONFIG)) {
+                            long mzxid = znode.path().equals(EnsembleId.PATH) ? 0 : znode.mzxid;
+                            changes.put(
+                                    znode.path(),
+                                    List.of(mzxid, znode.pzxid, (long) znode.aversion));
+                        }
+                    }
+                });
+        return changes;
     }
 
     private static boolean isSystem(ZnodeRecord znode) {

@@ -105,6 +105,15 @@ class StateComparisonTest {
     }
 
     @Test
+    void equalDigestsDoNotShowAWriteBelowZookeeper() {
+        Writes own = common().create("/zookeeper/own").epoch(2).set("/zookeeper/own");
+        Writes leader = common().create("/zookeeper/own");
+
+        assertThat(own.tree.digest()).isEqualTo(leader.tree.digest());
+        assertThat(verdict(own, leader)).isEqualTo("unknown");
+    }
+
+    @Test
     void theStateNeedNotReachTransactionsThatAreNoWrites() {
         assertThat(verdict(refuse(common()), common().epoch(2).set("/a"))).isEqualTo("contained");
         assertThat(verdict(refuse(new Writes(0)), new Writes(500).epoch(2).create("/a")))
