@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import zabra.peer.durable.RecoveredState;
+import zabra.protocol.Slice;
+import zabra.protocol.txn.LoggedTxn;
 import zabra.simulator.check.Violation;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
@@ -21,6 +22,7 @@ import zabra.storage.ReplacedData;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.Snapshots;
 import zabra.storage.TrialDisk;
+import zabra.storage.TxnLogReader;
 import zabra.tree.DataTree;
 
 /**
@@ -96,11 +98,29 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
                 .toList();
     }
 
-    /** Whether a log, or a snapshot that is not compressed, begins at that zxid or before it. */
-    boolean reachBackTo(long zxid) {
-        return Stream.concat(data.list().stream(), log.list().stream())
-                .filter(file -> file.matches("(log|snapshot)\\.[0-9a-f]+"))
-                .anyMatch(file -> Long.parseLong(file.split("\\.", -1)[1], 16) <= zxid);
+    /**
+     * Whether the files have a digest at that zxid or before it. A leader reads none from a
+     * compressed snapshot, and a refused request has none.
+     */
+    boolean haveDigestUpTo(long zxid) {
+        return data.list().stream()
+                        .filter(file -> file.matches("snapshot\\.[0-9a-f]+"))
+                        .anyMatch(file -> Long.parseLong(file.split("\\.", -1)[1], 16) <= zxid)
+                || named("log.").stream().anyMatch(file -> logHasDigestUpTo(file, zxid));
+    }
+
+    private boolean logHasDigestUpTo(String file, long zxid) {
+        try (TxnLogReader reader = new TxnLogReader(log, file)) {
+            while (reader.isUsable() && reader.next() && reader.zxid() <= zxid) {
+                if (!LoggedTxn.isFailed(
+                        new Slice(reader.array(), reader.offset(), reader.length()))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The length without the zeros at the end, which a log writes ahead. */

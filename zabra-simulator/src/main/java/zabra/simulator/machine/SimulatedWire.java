@@ -81,7 +81,7 @@ final class SimulatedWire implements Wire, Network.Receiver {
         var files = new MachineFiles(machine.name(), machine.disk(), machine.logDisk());
         return !machine.options().tuning().transfers().alwaysSnapshot()
                 && !machine.corruption().hasDecayed()
-                && files.reachBackTo(zxid);
+                && files.haveDigestUpTo(zxid);
     }
 
     /** A part of a state. */
