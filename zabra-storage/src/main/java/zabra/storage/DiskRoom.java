@@ -42,7 +42,12 @@ public final class DiskRoom {
      * @param sizesLogs whether the volume decides how long a log grows; false if the user has set a
      *     size
      */
-    public record Options(int retain, long logBytes, boolean sizesLogs) {}
+    public record Options(int retain, long logBytes, boolean sizesLogs) {
+        /** What a log writes ahead of its last transaction. */
+        long zerosBytes() {
+            return Math.min(logBytes, TxnLog.ZERO_AHEAD);
+        }
+    }
 
     private final Snapshots files;
     private final Disk snapshots;
@@ -324,7 +329,7 @@ public final class DiskRoom {
         }
         probeQuota();
         long room = logVolume.freeBytes() + logVolume.use(now.retain).olderBytes();
-        return room < log.snapshotBytes() + logVolume.floorBytes();
+        return room < log.snapshotBytes() + logVolume.floorBytes() + now.zerosBytes();
     }
 
     /** Only a write shows a quota. */

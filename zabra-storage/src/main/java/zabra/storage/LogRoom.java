@@ -194,7 +194,7 @@ public final class LogRoom {
             return State.NEEDS_SNAPSHOT;
         }
         long snapshot = snapshotBytes();
-        long zeros = Math.min(now.logBytes(), TxnLog.ZERO_AHEAD);
+        long zeros = now.zerosBytes();
         long wanted = snapshot + marginBytes() + (long) MARGIN_FLOORS * txnBytes + zeros + bytes;
         long free = volume.freeBytes();
         if (free >= wanted) {

@@ -68,6 +68,23 @@ final class DiskRoomTest {
     }
 
     @Test
+    void aLogFillsItsDiskIfTheZerosOfTheNextLogDoNotFit() throws IOException {
+        try (TxnLog log = new TxnLog(logs, SMALL)) {
+            for (long zxid = 61; zxid <= 70; zxid++) {
+                Histories.append(log, zxid, 1 << 19);
+            }
+            log.sync();
+        }
+
+        files.room().filesChanged();
+
+        leave(logs, DiskRoom.BYTES_MIN + 2L * TxnLog.ZERO_AHEAD);
+        assertThat(files.room().isFilledByLog()).isFalse();
+        leave(logs, DiskRoom.BYTES_MIN + TxnLog.ZERO_AHEAD / 2);
+        assertThat(files.room().isFilledByLog()).isTrue();
+    }
+
+    @Test
     void deletesNothingWhileTheNextLogFits() throws IOException {
         leave(snapshots, 2 * LOG_BYTES);
         leave(logs, 2 * LOG_BYTES);
