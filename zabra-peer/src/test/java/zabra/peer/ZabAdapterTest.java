@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Role;
@@ -130,7 +130,7 @@ final class ZabAdapterTest {
     }
 
     private static Notification knowsSix() {
-        return Notification.of(PeerState.LOOKING, 2, Election.NO_DATABASE, 1, 0, SIX.text());
+        return Notification.of(PeerState.LOOKING, 2, Standing.NO_DATABASE, 1, 0, SIX.text());
     }
 
     @Test

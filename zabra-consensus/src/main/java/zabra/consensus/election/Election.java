@@ -1,6 +1,7 @@
 package zabra.consensus.election;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -68,6 +69,8 @@ public final class Election {
         /** This server is stopping: it votes for a successor, and decides nothing. */
         LEAVING,
         DECIDED,
+        /** The previous leader has named the next one. */
+        APPOINTED,
         SETTLED
     }
 
@@ -77,9 +80,6 @@ public final class Election {
     private static final long REMINDER_PINGS_MAX = 4096;
 
     private static final long NEVER = Long.MAX_VALUE;
-
-    /** The last zxid of a server that must not vote, and only wants to know the leader. */
-    public static final long NO_DATABASE = -1;
 
     private final long sid;
     private final Roster roster;
@@ -106,13 +106,8 @@ public final class Election {
     private Vote initial = none(0);
     private Vote vote = none(0);
 
-    /** Whether this server has no data. It then does not vote, and ignores votes. */
-    private boolean mute;
+    private Standing standing = new Standing.Votes(0, 0);
 
-    /** Whether this server has no data, and votes for {@link #initial} or a better history. */
-    private boolean supporting;
-
-    private boolean appointed;
     private boolean foundLeader;
 
     /** The winning vote of an elected server that this server has given up. */
@@ -137,51 +132,38 @@ public final class Election {
         return new Vote(Long.MIN_VALUE, Long.MIN_VALUE, Long.MIN_VALUE, round);
     }
 
-    /**
-     * Begins a new round.
-     *
-     * @param lastZxid the last transaction in the log; -1 if this server must not vote, and only
-     *     wants to know the leader
-     */
-    public void look(long lastZxid, long currentEpoch, long nowMillis) {
-        long next = vote.round() + 1;
-        mute = lastZxid == NO_DATABASE;
-        supporting = false;
-        initial = roster.votes() ? new Vote(sid, lastZxid, currentEpoch, next) : none(next);
+    /** Begins a new round, in which this server takes that part. */
+    public void look(Standing next, long nowMillis) {
+        standing = next;
+        long number =
+                next instanceof Standing.Supports supports
+                        ? Math.min(Math.max(vote.round(), supports.least().round()) + 1, ROUND_MAX)
+                        : vote.round() + 1;
+        initial = roster.votes() ? next.firstChoice(sid, number) : none(number);
         begin(Phase.ELECTING, nowMillis);
         // If this server alone is a quorum, the next tick decides.
         reckon(nowMillis);
     }
 
     /**
-     * Until the next {@link #look}, this server votes for that history or a better one, although it
-     * has no data.
+     * The support of this server, if it counts for the server of its vote although it has no data.
      */
-    public void support(Vote least, long nowMillis) {
-        mute = false;
-        supporting = true;
-        initial = least.inRound(Math.min(Math.max(vote.round(), least.round()) + 1, ROUND_MAX));
-        begin(Phase.ELECTING, nowMillis);
-        reckon(nowMillis);
+    public Optional<Standing.Supports> support() {
+        return standing instanceof Standing.Supports supports && !VoteOrder.isShorter(vote, initial)
+                ? Optional.of(supports)
+                : Optional.empty();
     }
 
-    /** Whether this server counts for the server of its vote, although it has no data. */
-    public boolean isSupporting() {
-        return supporting && !VoteOrder.isShorter(vote, initial);
+    private boolean abstains() {
+        return standing instanceof Standing.Abstains;
     }
 
-    /** Whether the first vote would win against the second. */
-    public boolean isBetter(Vote first, Vote second) {
-        return order().isBetter(first, second);
-    }
-
-    private VoteOrder order() {
-        return new VoteOrder(roster.electorate(), roster.current().quorums());
+    private boolean supports() {
+        return standing instanceof Standing.Supports;
     }
 
     /** Begins a new round in which this server, which is about to stop, votes for its successor. */
     public void leave(long successor, long lastZxid, long currentEpoch, long nowMillis) {
-        mute = false;
         initial = new Vote(successor, lastZxid, currentEpoch, vote.round() + 1);
         begin(Phase.LEAVING, nowMillis);
     }
@@ -190,9 +172,7 @@ public final class Election {
     public void appoint(long leader, long lastZxid, long currentEpoch, long inRound) {
         long next = Math.max(vote.round(), Math.min(inRound, ROUND_MAX));
         vote = new Vote(leader, lastZxid, currentEpoch, next);
-        supporting = false;
-        phase = Phase.DECIDED;
-        appointed = true;
+        phase = Phase.APPOINTED;
         foundLeader = false;
     }
 
@@ -210,7 +190,8 @@ public final class Election {
      * server that reconnects gets the last message again, which must not elect the old leader.
      */
     public void settle(PeerState role) {
-        if (phase != Phase.DECIDED || role == PeerState.LOOKING) {
+        boolean appointed = phase == Phase.APPOINTED;
+        if ((phase != Phase.DECIDED && !appointed) || role == PeerState.LOOKING) {
             throw new IllegalStateException("to settle as " + role + " while " + phase);
         }
         phase = Phase.SETTLED;
@@ -219,7 +200,6 @@ public final class Election {
         if (appointed) {
             forOtherVoters(this::tell);
         }
-        appointed = false;
     }
 
     /**
@@ -305,7 +285,7 @@ public final class Election {
         if (effects.needsAnswer(from)) {
             tell(from);
         }
-        if (looks && ballot.vote().zxid() == NO_DATABASE && hasLostCandidate(from)) {
+        if (looks && Standing.abstains(notification) && hasLostCandidate(from)) {
             // A voter without data takes nobody's round, so its own round means nothing.
             tryAgain(nowMillis);
         } else if (looks && ballot.vote().round() < vote.round()) {
@@ -339,8 +319,11 @@ public final class Election {
     private void onLooking(long from, Ballot ballot, long nowMillis) {
         settled.remove(from);
         Vote theirs = ballot.vote();
-        boolean forLostData = supporting && theirs.leader() == sid;
-        if (mute || forLostData || theirs.zxid() == NO_DATABASE || theirs.round() > ROUND_MAX) {
+        boolean forLostData = supports() && theirs.leader() == sid;
+        if (abstains()
+                || forLostData
+                || theirs.zxid() == Standing.NO_DATABASE
+                || theirs.round() > ROUND_MAX) {
             return;
         }
         boolean first = !round.contains(from);
@@ -362,8 +345,8 @@ public final class Election {
     /** A voter without data helps no candidate that has gone, or that has lost its data. */
     private boolean hasLostCandidate(long withoutData) {
         return phase == Phase.ELECTING
-                && !mute
-                && !supporting
+                && !abstains()
+                && !supports()
                 && roster.votes()
                 && vote.leader() != sid
                 && (vote.leader() == withoutData || unreachable.contains(vote.leader()));
@@ -373,7 +356,7 @@ public final class Election {
         if (phase == Phase.LEAVING) {
             return false;
         }
-        VoteOrder order = order();
+        VoteOrder order = VoteOrder.of(roster.now());
         return isForPresentLeader(theirs.round())
                 ? !VoteOrder.isShorter(theirs, initial) && order.prefersPresent(theirs, mine)
                 : order.isBetter(theirs, mine);
@@ -392,7 +375,7 @@ public final class Election {
     /** Nobody was elected, perhaps because of what {@link #isForPresentLeader} says. */
     private boolean mustTryAgain() {
         return phase == Phase.ELECTING
-                && !mute
+                && !abstains()
                 && roster.votes()
                 && roster.now().proposed().isPresent()
                 && resending.isSlow();
@@ -431,8 +414,8 @@ public final class Election {
         boolean leads =
                 leader == sid
                         ? roster.votes()
-                                && !mute
-                                && !supporting
+                                && !abstains()
+                                && !supports()
                                 && ballot.vote().round() == vote.round()
                         : tally.isLeading(leader);
         return leads && tally.isQuorum(ballot, quorums);
@@ -467,7 +450,7 @@ public final class Election {
                 tryAgain(nowMillis);
                 return;
             }
-            resending.slowDown(roster.votes() && !mute);
+            resending.slowDown(roster.votes() && !abstains());
             resending.sent(nowMillis);
             // A query must get an answer, so it shows soon that a connection is dead.
             forOtherVoters(voter -> tell(voter, effects.answerQueries()));
@@ -510,7 +493,7 @@ public final class Election {
     private void propose(Vote proposal, long nowMillis) {
         vote = proposal;
         decideAt = NEVER;
-        if (roster.votes() && !mute) {
+        if (roster.votes() && !abstains()) {
             round.put(sid, mine());
         }
         broadcast(nowMillis);
@@ -581,8 +564,14 @@ public final class Election {
     }
 
     private Notification notification(long inRound) {
-        return Notification.of(
-                        state, vote.leader(), vote.zxid(), inRound, vote.peerEpoch(), roster.text())
-                .withProposed(roster.proposedText());
+        return standing.toVote(
+                Notification.of(
+                                state,
+                                vote.leader(),
+                                vote.zxid(),
+                                inRound,
+                                vote.peerEpoch(),
+                                roster.text())
+                        .withProposed(roster.proposedText()));
     }
 }

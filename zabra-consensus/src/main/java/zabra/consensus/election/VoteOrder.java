@@ -1,6 +1,7 @@
 package zabra.consensus.election;
 
 import zabra.consensus.election.Election.Vote;
+import zabra.consensus.quorum.Memberships;
 import zabra.consensus.quorum.Quorums;
 
 /**
@@ -12,7 +13,11 @@ import zabra.consensus.quorum.Quorums;
  * @param present those of the membership in force. Among equal histories its servers are better
  *     than servers that are only proposed
  */
-record VoteOrder(Quorums quorums, Quorums present) {
+public record VoteOrder(Quorums quorums, Quorums present) {
+    public static VoteOrder of(Memberships members) {
+        return new VoteOrder(members.electorate(), members.current().quorums());
+    }
+
     /** Whether the history of the server that {@code vote} is for ends earlier. */
     static boolean isShorter(Vote vote, Vote than) {
         return vote.peerEpoch() != than.peerEpoch()
@@ -27,7 +32,7 @@ record VoteOrder(Quorums quorums, Quorums present) {
     }
 
     /** Whether {@code vote} is better than {@code other}; their rounds do not matter. */
-    boolean isBetter(Vote vote, Vote other) {
+    public boolean isBetter(Vote vote, Vote other) {
         if (quorums.weight(vote.leader()) == 0) {
             return false;
         }

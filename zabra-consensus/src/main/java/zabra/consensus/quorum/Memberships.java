@@ -44,7 +44,7 @@ public record Memberships(
     }
 
     /** All who may vote or be elected, with those that this server has only heard of. */
-    Quorums electorate() {
+    public Quorums electorate() {
         return heard.isEmpty() ? quorums() : new Joint(quorums(), heard.get().quorums());
     }
 

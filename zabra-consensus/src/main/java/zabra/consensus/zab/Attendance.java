@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import zabra.consensus.election.Election;
+import zabra.consensus.election.Remains;
+import zabra.consensus.election.Standing;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 
@@ -99,19 +100,24 @@ final class Attendance {
         if (vote.state() != PeerState.LOOKING) {
             return Presence.SETTLED;
         }
-        if (vote.snapshotZxid() >= 0) {
-            return Presence.WITHOUT_LOG;
-        }
-        if (vote.empty()) {
-            return Presence.EMPTY;
-        }
-        if (vote.zxid() == Election.NO_DATABASE) {
-            return vote.peerEpoch() <= 0 ? Presence.EMPTY : Presence.ABSTAINING;
-        }
-        // A server that takes itself for an observer names the lowest zxid, whatever data it has.
-        if (vote.zxid() == Long.MIN_VALUE) {
-            return Presence.SILENT;
-        }
-        return vote.zxid() > 0 || vote.peerEpoch() > 0 ? Presence.WITH_DATA : Presence.NEW;
+        return Standing.of(vote).map(Attendance::presence).orElse(Presence.SILENT);
+    }
+
+    private static Presence presence(Standing standing) {
+        return switch (standing) {
+            case Standing.Votes(long zxid, long epoch) ->
+                    zxid > 0 || epoch > 0 ? Presence.WITH_DATA : Presence.NEW;
+            case Standing.Withdraws(_, long epoch) -> epoch > 0 ? Presence.WITH_DATA : Presence.NEW;
+            case Standing.Supports supports -> presence(supports.own());
+            case Standing.Abstains abstains -> presence(abstains.own());
+        };
+    }
+
+    private static Presence presence(Remains remains) {
+        return switch (remains) {
+            case Remains.Nothing _ -> Presence.EMPTY;
+            case Remains.Snapshot _ -> Presence.WITHOUT_LOG;
+            case Remains.Unknown _ -> Presence.ABSTAINING;
+        };
     }
 }

@@ -57,6 +57,10 @@ final class Broadcast {
         answers = new Tally(roster.quorums(), 0);
     }
 
+    boolean isEstablished() {
+        return established;
+    }
+
     /** The last proposal; with counter 0 if there is none. */
     long proposed() {
         return proposed;

@@ -17,9 +17,10 @@ final class Callers {
         private final Link link;
         private final long since;
         private final List<QuorumMessage> said = new ArrayList<>();
-        private boolean invited;
+        private final long epoch;
 
-        private Caller(Link link, long since) {
+        private Caller(Link link, long since, long epoch) {
+            this.epoch = epoch;
             this.link = link;
             this.since = since;
         }
@@ -35,7 +36,10 @@ final class Callers {
 
         /** Whether it was sent LEADERINFO. */
         boolean wasInvited() {
-            return invited;
+            return epoch != 0
+                    && !said.isEmpty()
+                    && said.getFirst() instanceof FollowerInfo(_, LearnerInfo info)
+                    && info.zabra();
         }
     }
 
@@ -61,7 +65,7 @@ final class Callers {
         if (callers.size() == CALLERS_MAX) {
             link.close();
         } else {
-            callers.put(link, new Caller(link, member.now()));
+            callers.put(link, new Caller(link, member.now(), epoch));
         }
     }
 
@@ -70,15 +74,13 @@ final class Callers {
         if (who == null) {
             return;
         }
-        if (who.said.size() > (who.invited ? 1 : 0)) {
+        if (who.said.size() > (who.wasInvited() ? 1 : 0)) {
             // It must wait for an answer.
             callers.remove(link);
             link.close();
         } else {
             who.said.add(message);
-            boolean patient = message instanceof FollowerInfo(_, LearnerInfo info) && info.zabra();
-            if (epoch != 0 && patient) {
-                who.invited = true;
+            if (who.said.size() == 1 && who.wasInvited()) {
                 link.send(new LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION, true));
             }
         }

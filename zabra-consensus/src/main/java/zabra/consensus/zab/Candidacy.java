@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 
 /**
  * Lets another server win the election if the voters cannot connect to this one. Votes travel on
@@ -10,18 +11,19 @@ import zabra.consensus.election.Election;
  * safe, because a leader checks the real histories of its quorum before it begins.
  */
 final class Candidacy {
-    /** Below every zxid, and not {@link Election#NO_DATABASE}. */
-    private static final long WITHDRAWN_ZXID = -2;
+    /** What has become of the last vote of this server. */
+    private enum LastVote {
+        NONE,
+        OPEN,
+        SUCCEEDED
+    }
 
     private boolean withdrawn;
 
     /** Elections that this server has won in vain although it had withdrawn. */
     private long lateFailures;
 
-    /** Whether the last vote has led to an established epoch. */
-    private boolean lastVoteSucceeded;
-
-    private boolean hasVoted;
+    private LastVote lastVote = LastVote.NONE;
 
     /** Voters that are alive have chosen this server, and no quorum of them has come. */
     void withdraw() {
@@ -33,41 +35,44 @@ final class Candidacy {
      * epoch, and returns if the others cannot begin without its history.
      */
     void withdrawFirstVote() {
-        withdrawn |= lastVoteSucceeded || !hasVoted;
+        withdrawn |= lastVote != LastVote.OPEN;
     }
 
     /** This server is part of an established epoch. */
     void established() {
         withdrawn = false;
         lateFailures = 0;
-        lastVoteSucceeded = true;
+        lastVote = LastVote.SUCCEEDED;
     }
 
     /**
-     * The zxid with which this server votes for itself.
+     * The standing with which this server begins an election.
      *
      * @param previous its last vote
      * @param found whether the others had elected that leader without this server
      */
-    long zxid(long sid, long lastLogged, long epoch, Election.Vote previous, boolean found) {
+    Standing standing(
+            long sid, long lastLogged, long epoch, Election.Vote previous, boolean found) {
+        boolean forWithdrawn = Standing.isWithdrawn(previous);
         boolean shorter =
                 previous.peerEpoch() == epoch
-                        ? previous.zxid() > WITHDRAWN_ZXID && previous.zxid() < lastLogged
+                        ? !forWithdrawn && previous.zxid() < lastLogged
                         : previous.peerEpoch() < epoch;
-        if (withdrawn && shorter && hasVoted && !lastVoteSucceeded && !found) {
+        if (shorter && lastVote == LastVote.OPEN && !found) {
             // The others may be unable to begin without the history of this server.
             withdrawn = false;
         }
-        hasVoted = true;
-        lastVoteSucceeded = false;
+        lastVote = LastVote.OPEN;
         if (!withdrawn) {
-            return lastLogged;
+            return new Standing.Votes(lastLogged, epoch);
         }
-        if (previous.leader() == sid && previous.zxid() <= WITHDRAWN_ZXID) {
+        if (previous.leader() == sid && forWithdrawn) {
             // A whole quorum has withdrawn. Its servers now take turns.
             lateFailures++;
         }
-        // In epoch 0, a zxid below 1 would tell the others that this server has no data.
-        return epoch == 0 && lastLogged > 0 ? 1 : WITHDRAWN_ZXID - lateFailures;
+        // In epoch 0, a withdrawal would tell the others that this server has no data.
+        return epoch == 0 && lastLogged > 0
+                ? new Standing.Votes(1, 0)
+                : new Standing.Withdraws(lateFailures, epoch);
     }
 }

@@ -53,9 +53,6 @@ final class JoiningLeader implements Phase {
     /** Whether this voter behaves as an observer, because it may have lost its data. */
     private final boolean observes;
 
-    /** See {@link Voting#reliesOnOthers}. */
-    private final boolean reliesOnOthers;
-
     /** Messages that came while a truncation or a state was written to disk. */
     private final ArrayDeque<QuorumMessage> waiting = new ArrayDeque<>();
 
@@ -79,7 +76,6 @@ final class JoiningLeader implements Phase {
     private long snapshot = -1;
     private PastDigest past = PastDigest.UNKNOWN;
     private Proposals proposals;
-    private boolean storing;
 
     /** Null if the leader has announced none. */
     private Heartbeats heartbeats;
@@ -90,9 +86,8 @@ final class JoiningLeader implements Phase {
         this.leader = leader;
         this.deadline = new JoinDeadline(member, leader);
         this.reserved = reserved;
-        boolean counts = history.isVoting() || member.voting().election().isSupporting();
+        boolean counts = history.isVoting() || member.voting().election().support().isPresent();
         observes = member.roster().observes() || !counts;
-        reliesOnOthers = member.voting().reliesOnOthers();
     }
 
     void start() {
@@ -310,8 +305,9 @@ final class JoiningLeader implements Phase {
             if (observes || history.isVoting()) {
                 promised(history.lastLogged(), (int) history.currentEpoch());
             } else {
+                boolean isChecked = member.voting().election().support().orElseThrow().isChecked();
                 // A leader counts no promise with the zxid -1.
-                promised(0, leaderIsZabra && reliesOnOthers ? AckEpoch.WITHOUT_HISTORY : 0);
+                promised(0, leaderIsZabra && isChecked ? AckEpoch.WITHOUT_HISTORY : 0);
             }
         }
     }
@@ -501,11 +497,11 @@ final class JoiningLeader implements Phase {
 
     /** First the history, then the epoch, then the acknowledgement. */
     private void store() {
-        if (storing || !history.isDurable()) {
+        if (!history.isSettled()) {
             return;
         }
         if (history.currentEpoch() < epoch) {
-            storing = true;
+
             history.storeCurrentEpoch(epoch);
         } else {
             acknowledgeNewLeader();

@@ -345,7 +345,7 @@ final class Leading implements Phase, Leader {
         history.lead();
         history.commit(history.lastLogged());
         member.roster().committed(Zxid.of(epoch, 0));
-        synchronizer.established();
+
         broadcast.established();
         member.voting().established(epoch);
         member.effects().serve(sid, epoch);

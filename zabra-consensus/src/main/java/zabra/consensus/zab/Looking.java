@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -81,7 +82,7 @@ final class Looking implements Phase {
         if (own.leader() != sid
                 || member.voting().abstention().isPresent()
                 || member.voting().ignores(voter, theirs)
-                || theirs.zxid() == Election.NO_DATABASE
+                || Standing.abstains(theirs)
                 || member.roster().now().proposed().isPresent()
                 || theirs.proposed() != null) {
             return false;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 
@@ -27,7 +27,7 @@ final class LossReports {
      */
     void add(long from, Notification vote) {
         if (member.roster().isVoter(from)
-                && (vote.zxid() != Election.NO_DATABASE || from == leader)
+                && (!Standing.abstains(vote) || from == leader)
                 && vote.state() != PeerState.OBSERVING) {
             reports.put(from, member.now());
         }

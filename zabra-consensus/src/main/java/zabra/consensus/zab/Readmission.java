@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import zabra.consensus.election.Election;
+import zabra.consensus.election.VoteOrder;
 import zabra.consensus.quorum.Quorums;
 import zabra.consensus.zab.Attendance.Presence;
 import zabra.protocol.quorum.Notification;
@@ -195,7 +196,7 @@ final class Readmission {
         for (long voter : voters) {
             Notification vote = attendance.vote(voter).orElseThrow();
             var theirs = new Election.Vote(vote.leader(), vote.zxid(), vote.peerEpoch(), 0);
-            if (best == null || member.voting().election().isBetter(theirs, best)) {
+            if (best == null || VoteOrder.of(member.roster().now()).isBetter(theirs, best)) {
                 best = theirs;
             }
             round = Math.max(round, vote.electionEpoch());

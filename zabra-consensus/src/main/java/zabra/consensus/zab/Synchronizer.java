@@ -15,7 +15,6 @@ final class Synchronizer {
     private final Broadcast broadcast;
     private final long epoch;
     private final long startMillis;
-    private boolean established;
 
     /** Whether a learner waits until its last transactions are committed. */
     private boolean waitsForCommit;
@@ -28,16 +27,11 @@ final class Synchronizer {
         startMillis = member.now();
     }
 
-    /** The epoch is established. From now on commits are counted. */
-    void established() {
-        established = true;
-    }
-
     /**
      * The end of the leader's history that is committed, or will be when the epoch is established.
      */
     private long committed() {
-        return established ? history.delivered() : history.lastLogged();
+        return broadcast.isEstablished() ? history.delivered() : history.lastLogged();
     }
 
     /** Synchronizes all learners that have accepted the epoch. */
@@ -133,7 +127,8 @@ final class Synchronizer {
         }
         Memberships memberships = member.roster().now();
         // A change that is proposed later comes as a proposal.
-        Membership announced = established ? memberships.current() : memberships.latest();
+        Membership announced =
+                broadcast.isEstablished() ? memberships.current() : memberships.latest();
         link.send(new NewLeader(epoch, announced.text()));
         long sent = learner.isFollower() ? sendOpenProposals(link, committed) : committed;
         learner.synchronizing(committed, sent, member.now());

@@ -7,6 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Remains;
+import zabra.consensus.election.Standing;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -36,9 +38,6 @@ final class Voting {
 
     private Election.Vote decided;
     private long supportsUntil;
-
-    /** Whether the voters with data had each acknowledged write when the last support began. */
-    private boolean othersHaveAllWrites;
 
     Voting(PhaseContext member) {
         this.member = member;
@@ -77,11 +76,6 @@ final class Voting {
         candidacy.established();
         member.startWaits().established();
         filter.clear();
-    }
-
-    /** Whether this server supports an election, and counts on the others for each write. */
-    boolean reliesOnOthers() {
-        return election.isSupporting() && othersHaveAllWrites;
     }
 
     /** Why this server does not vote; empty if it does. */
@@ -219,23 +213,29 @@ final class Voting {
             if (member.replica().treeDiffers()) {
                 candidacy.withdrawFirstVote();
             }
-            long zxid =
-                    candidacy.zxid(
+            Standing standing =
+                    candidacy.standing(
                             sid,
                             history.lastLogged(),
                             epoch,
                             election.vote(),
                             election.hasFoundLeader());
-            election.look(zxid, epoch, member.now());
+            election.look(standing, member.now());
         } else {
-            // With epoch 0, empty voters would take the ensemble for a new one.
-            long least = abstention.get() == Abstention.EMPTY ? 0 : 1;
             attendance.clear();
-            election.look(Election.NO_DATABASE, Math.max(epoch, least), member.now());
+            election.look(new Standing.Abstains(remains(), epoch), member.now());
         }
         Map<Long, Notification> votes = new TreeMap<>(early);
         early.clear();
         votes.forEach(this::receive);
+    }
+
+    private Remains remains() {
+        return switch (abstention().orElseThrow()) {
+            case EMPTY -> new Remains.Nothing();
+            case WITHOUT_LOG -> new Remains.Snapshot(member.history().remains());
+            case DAMAGED, RESTORED -> new Remains.Unknown();
+        };
     }
 
     /** Passes a vote to the election. */
@@ -279,7 +279,7 @@ final class Voting {
         if (!isWaiting()) {
             return Learners.NEVER;
         }
-        return election.isSupporting() ? supportsUntil : readmission.nextMillis();
+        return election.support().isPresent() ? supportsUntil : readmission.nextMillis();
     }
 
     private boolean isWaiting() {
@@ -287,7 +287,7 @@ final class Voting {
     }
 
     private void readmit() {
-        if (election.isSupporting()) {
+        if (election.support().isPresent()) {
             if (member.now() >= supportsUntil) {
                 look();
             }
@@ -301,8 +301,7 @@ final class Voting {
                 }
                 member.effects().waitsFor(new TreeSet<>());
                 supportsUntil = member.now() + SUPPORT_MILLIS;
-                othersHaveAllWrites = hasAllWrites;
-                election.support(least, member.now());
+                election.look(new Standing.Supports(least, remains(), hasAllWrites), member.now());
             }
             case Readmission.Step.Vote(String why) -> {
                 member.history().admit();
@@ -315,25 +314,12 @@ final class Voting {
     private final class Ballot implements Election.Effects {
         @Override
         public void send(long to, Notification notification) {
-            Notification own = withData(notification);
+            Notification own =
+                    member.history().isVoting()
+                            ? notification.withEnsembleId(member.replica().ensembleId())
+                            : notification;
             boolean fast = member.failover().isEnabled();
             member.effects().vote(to, fast ? own.withFastFailover() : own);
-        }
-
-        /**
-         * Adds what this server has. The epoch of its vote cannot tell other voters that, because
-         * an interrupted copy leaves an epoch, and a supporter names the epoch of its candidate.
-         */
-        private Notification withData(Notification vote) {
-            Abstention why = member.history().abstention().orElse(null);
-            if (why == null) {
-                return vote.withEnsembleId(member.replica().ensembleId());
-            }
-            if (why == Abstention.WITHOUT_LOG) {
-                return vote.withSnapshot(member.history().remains());
-            }
-            boolean isEmpty = why == Abstention.EMPTY || election.isSupporting();
-            return isEmpty && vote.peerEpoch() > 0 ? vote.withEmpty() : vote;
         }
 
         @Override

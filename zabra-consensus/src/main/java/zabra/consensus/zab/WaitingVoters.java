@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 
@@ -41,8 +42,7 @@ final class WaitingVoters {
         boolean forThis = vote.leader() == own.leader();
         boolean late = forThis && sameRound && vote.peerEpoch() == own.peerEpoch();
         boolean later = !looks && !forThis && vote.peerEpoch() > own.peerEpoch();
-        boolean counts =
-                vote.zxid() != Election.NO_DATABASE && !member.voting().ignores(voter, vote);
+        boolean counts = !Standing.abstains(vote) && !member.voting().ignores(voter, vote);
         if ((looks || (later && vote.query())) && counts && !late) {
             looking.putIfAbsent(voter, member.pace().running());
         } else {

@@ -26,7 +26,7 @@ final class BallotCountingTest implements Election.Effects {
 
     private void look(long sid, Membership members, long lastZxid) {
         election = new Election(sid, Roster.fixed(sid, members), 200, this);
-        election.look(lastZxid, 1, 0);
+        election.look(Ensembles.standing(lastZxid, 1), 0);
         told.clear();
     }
 
@@ -76,7 +76,7 @@ final class BallotCountingTest implements Election.Effects {
         look(1, Ensembles.of(4, 0), LAST);
         vote(4, LOOKING, 2, LAST + 1, 4);
         assertThat(election.vote().leader()).isEqualTo(2);
-        vote(2, LOOKING, 2, Election.NO_DATABASE, 1);
+        vote(2, LOOKING, 2, Standing.NO_DATABASE, 1);
         assertThat(election.vote()).isEqualTo(new Election.Vote(1, LAST, 1, 5));
     }
 

@@ -35,14 +35,14 @@ final class ChangingElectionTest implements Election.Effects {
 
     private void withoutAChange() {
         election = new Election(1, Roster.fixed(1, PRESENT), 200, this);
-        election.look(5, 1, 0);
+        election.look(new Standing.Votes(5, 1), 0);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 6, 2", "2, 6, 4", "2, 5, 2"})
     void aServerThatIsOnlyProposedWinsInEvenRoundsWithALongerHistory(
             long round, long itsZxid, long chosen) {
-        election.look(5, 1, 0);
+        election.look(new Standing.Votes(5, 1), 0);
         vote(4, PeerState.LOOKING, 4, itsZxid, round);
         vote(2, PeerState.LOOKING, 2, 5, round);
         vote(3, PeerState.LOOKING, 3, 4, round);
@@ -52,7 +52,7 @@ final class ChangingElectionTest implements Election.Effects {
 
     @Test
     void aRoundWithoutAResultIsFollowedByTheNext() {
-        election.look(5, 1, 0);
+        election.look(new Standing.Votes(5, 1), 0);
         long now = 0;
         while (election.vote().round() == 1 && now < 60_000) {
             now = election.nextMillis();
@@ -66,12 +66,12 @@ final class ChangingElectionTest implements Election.Effects {
     @ValueSource(strings = {"is unreachable", "looks again", "said so in the last election"})
     void aLeaderIsNotFollowedIfIt(String what) {
         withoutAChange();
-        election.look(5, 1, 0);
+        election.look(new Standing.Votes(5, 1), 0);
         vote(3, PeerState.LEADING, 3, 5, 7);
         switch (what) {
             case "is unreachable" -> election.reachable(3, false, 0);
             case "looks again" -> vote(3, PeerState.LOOKING, 3, 5, 1);
-            default -> election.look(5, 1, 0);
+            default -> election.look(new Standing.Votes(5, 1), 0);
         }
         vote(2, PeerState.FOLLOWING, 3, 5, 7);
         assertThat(decided).isEmpty();
@@ -98,7 +98,7 @@ final class ChangingElectionTest implements Election.Effects {
 
     @Test
     void theNextRoundAlsoBeginsIfAVoterKeepsAnswering() {
-        election.look(5, 1, 0);
+        election.look(new Standing.Votes(5, 1), 0);
         for (int i = 0; i < 10; i++) {
             long now = election.nextMillis();
             election.receive(2, Notification.of(PeerState.LOOKING, 2, 4, 1, 1, ""), now - 1);
@@ -109,7 +109,7 @@ final class ChangingElectionTest implements Election.Effects {
 
     @Test
     void inEvenRoundsAVoterInForceWinsAmongEqualHistories() {
-        election.look(5, 1, 0);
+        election.look(new Standing.Votes(5, 1), 0);
         vote(4, PeerState.LOOKING, 4, 6, 2);
         vote(2, PeerState.LOOKING, 2, 6, 2);
         assertThat(election.vote().leader()).isEqualTo(2);

@@ -104,7 +104,7 @@ final class ElectionNetwork {
         void look() {
             decided = null;
             epoch = 0;
-            election.look(lastZxid, currentEpoch, now);
+            election.look(Ensembles.standing(lastZxid, currentEpoch), now);
         }
 
         boolean leads() {

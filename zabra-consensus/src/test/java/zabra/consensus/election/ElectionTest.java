@@ -32,7 +32,7 @@ class ElectionTest {
 
         static Server looking(long sid, long zxid, long epoch) {
             Server server = new Server(sid, THREE);
-            server.election.look(zxid, epoch, server.now);
+            server.election.look(Ensembles.standing(zxid, epoch), server.now);
             server.sent.clear();
             return server;
         }
@@ -94,14 +94,14 @@ class ElectionTest {
     @Test
     void aVoterProposesItselfAndAnObserverNobody() {
         Server voter = new Server(3, THREE);
-        voter.election.look(0, 0, 0);
+        voter.election.look(new Standing.Votes(0, 0), 0);
         // As ZooKeeper 3.9.5 was seen to say it.
         assertThat(voter.sent)
                 .containsExactly(
                         new Sent(1, looking(3, 0, 1, 0)), new Sent(2, looking(3, 0, 1, 0)));
 
         Server observer = new Server(4, THREE);
-        observer.election.look(9, 1, 0);
+        observer.election.look(new Standing.Votes(9, 1), 0);
         long none = Long.MIN_VALUE;
         assertThat(observer.sent)
                 .containsExactly(
@@ -151,7 +151,7 @@ class ElectionTest {
     @Test
     void aBetterVoteDuringTheWaitBeginsItAnew() {
         Server server = new Server(1, Ensembles.of(5, 0));
-        server.election.look(5, 1, server.now);
+        server.election.look(new Standing.Votes(5, 1), server.now);
         server.hear(2, looking(3, 5, 1, 1));
         server.hear(3, looking(3, 5, 1, 1));
         server.pass(150);
@@ -204,7 +204,7 @@ class ElectionTest {
     @Test
     void doesNotJoinALeaderThatDoesNotSaySoItself() {
         Server server = new Server(1, Ensembles.of(5, 0));
-        server.election.look(5, 1, server.now);
+        server.election.look(new Standing.Votes(5, 1), server.now);
         server.hear(2, says(PeerState.FOLLOWING, 5, 1, 1, 9));
         server.hear(3, says(PeerState.FOLLOWING, 5, 1, 1, 9));
         server.hear(4, says(PeerState.FOLLOWING, 5, 1, 1, 9));
@@ -266,7 +266,7 @@ class ElectionTest {
     @Test
     void anObserverLearnsWhoLeads() {
         Server server = new Server(4, THREE);
-        server.election.look(9, 1, server.now);
+        server.election.look(new Standing.Votes(9, 1), server.now);
         server.hear(1, says(PeerState.FOLLOWING, 2, 7, 1, 3));
         server.hear(2, says(PeerState.LEADING, 2, 7, 1, 3));
         assertThat(server.decided).containsExactly(new Vote(2, 7, 3, 1));
@@ -275,7 +275,7 @@ class ElectionTest {
     @Test
     void anObserverElectsWithVotersWithoutCounting() {
         Server server = new Server(4, THREE);
-        server.election.look(9, 1, server.now);
+        server.election.look(new Standing.Votes(9, 1), server.now);
         server.hear(1, looking(3, 7, 2, 1));
         server.pass(1000);
         assertThat(server.decided).isEmpty();
@@ -288,7 +288,7 @@ class ElectionTest {
     void anObserverInALaterRoundAndAVoterStopAnsweringEachOther() {
         Server voter = Server.looking(1, 5, 1);
         Server observer = new Server(4, THREE);
-        observer.election.look(5, 1, observer.now);
+        observer.election.look(new Standing.Votes(5, 1), observer.now);
         observer.hear(2, looking(2, 7, 9, 1));
         voter.hear(4, observer.takeSent().getLast().notification());
         List<Sent> answers = voter.takeSent();
@@ -325,14 +325,14 @@ class ElectionTest {
     void whoHasNoWeightIsNotElectedNorWaitedFor() {
         Membership weighted = Ensembles.weighted(1, 1, 0);
         Server server = new Server(1, weighted);
-        server.election.look(5, 1, server.now);
+        server.election.look(new Standing.Votes(5, 1), server.now);
         server.hear(3, looking(3, 99, 1, 1));
         assertThat(server.election.vote().leader()).isEqualTo(1);
         server.hear(2, looking(2, 5, 1, 1));
         assertThat(server.decided).containsExactly(new Vote(2, 5, 1, 1));
 
         Server lame = new Server(3, weighted);
-        lame.election.look(99, 1, lame.now);
+        lame.election.look(new Standing.Votes(99, 1), lame.now);
         lame.hear(1, looking(1, 5, 1, 1));
         assertThat(lame.election.vote().leader()).isEqualTo(1);
     }
@@ -340,7 +340,7 @@ class ElectionTest {
     @Test
     void aloneItDecidesWithTheNextTick() {
         Server server = new Server(1, Ensembles.of(1, 1));
-        server.election.look(5, 1, server.now);
+        server.election.look(new Standing.Votes(5, 1), server.now);
         assertThat(server.decided).isEmpty();
         assertThat(server.election.nextMillis()).isEqualTo(server.now);
         server.pass(0);

@@ -60,4 +60,11 @@ public final class Ensembles {
         }
         return members;
     }
+
+    /** A server with the zxid -1 abstains. */
+    static Standing standing(long lastZxid, long epoch) {
+        return lastZxid < 0
+                ? new Standing.Abstains(new Remains.Nothing(), epoch)
+                : new Standing.Votes(lastZxid, epoch);
+    }
 }

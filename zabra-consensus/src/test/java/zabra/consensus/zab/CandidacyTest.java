@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -53,7 +54,7 @@ final class CandidacyTest {
                     Notification.of(
                             PeerState.LOOKING,
                             2,
-                            Election.NO_DATABASE,
+                            Standing.NO_DATABASE,
                             round,
                             1,
                             healthy.membership.text()));
@@ -102,9 +103,17 @@ final class CandidacyTest {
     void aWithdrawnServerRunsAgainAfterAVoteForAnEarlierEpoch() {
         Candidacy candidacy = new Candidacy();
         candidacy.withdraw();
-        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, FIRST, 2, 1), false))
+        assertThat(
+                        candidacy
+                                .standing(3, SECOND, 1, new Election.Vote(1, FIRST, 2, 1), false)
+                                .firstChoice(3, 1)
+                                .zxid())
                 .isNegative();
-        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, 5, 0, 1), false))
+        assertThat(
+                        candidacy
+                                .standing(3, SECOND, 1, new Election.Vote(1, 5, 0, 1), false)
+                                .firstChoice(3, 1)
+                                .zxid())
                 .isEqualTo(SECOND);
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.quorum.Exclusion;
 import zabra.protocol.quorum.HistoryEnd;
@@ -164,7 +164,7 @@ final class VoteFilterTest {
                 new Exclusion(new HistoryEnd(2_000, restored), new HistoryEnd(3, LAST), 2_000);
         server = started(1, state(restored, 2_000, Optional.of(exclusion), Optional.empty()));
         vote(3, PeerState.LOOKING, 3, LAST + 1, 3);
-        assertThat(server.lastVote.zxid()).isEqualTo(Election.NO_DATABASE);
+        assertThat(server.lastVote.zxid()).isEqualTo(Standing.NO_DATABASE);
 
         vote(2, PeerState.LOOKING, 2, LAST, 3);
         assertThat(server.lastVote.zxid()).isEqualTo(restored);
@@ -174,11 +174,11 @@ final class VoteFilterTest {
     @EnumSource(names = {"EMPTY", "DAMAGED", "WITHOUT_LOG"})
     void aDamagedServerDoesNotGoOnBesideEmptyOnes(Abstention why) {
         server = started(1, state(-1, 0, Optional.empty(), Optional.of(why)));
-        assertThat(server.lastVote.zxid()).isEqualTo(Election.NO_DATABASE);
+        assertThat(server.lastVote.zxid()).isEqualTo(Standing.NO_DATABASE);
         assertThat(server.lastVote.peerEpoch()).isEqualTo(why == Abstention.EMPTY ? 0 : 1);
 
         for (long other : new long[] {2, 3, 2, 3}) {
-            vote(other, PeerState.LOOKING, other, Election.NO_DATABASE, 0);
+            vote(other, PeerState.LOOKING, other, Standing.NO_DATABASE, 0);
         }
         assertThat(server.asked().contains("admit")).isEqualTo(why != Abstention.DAMAGED);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
@@ -113,7 +113,7 @@ final class WaitingVotersTest {
     @Test
     void aLeaderStaysForServersThatCannotElectIt() {
         establish(true);
-        looks(2, Election.NO_DATABASE);
+        looks(2, Standing.NO_DATABASE);
         looks(4, z(1, 1));
 
         assertThat(roleAfter(4 * TIMEOUT)).isEqualTo(Role.LEADING);

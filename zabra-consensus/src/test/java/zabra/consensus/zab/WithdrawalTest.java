@@ -12,7 +12,10 @@ final class WithdrawalTest {
     private final Candidacy candidacy = new Candidacy();
 
     private long afterFailureOf(long leader, long zxid) {
-        return candidacy.zxid(SID, LAST, EPOCH, new Election.Vote(leader, zxid, EPOCH, 1), false);
+        return candidacy
+                .standing(SID, LAST, EPOCH, new Election.Vote(leader, zxid, EPOCH, 1), false)
+                .firstChoice(SID, 1)
+                .zxid();
     }
 
     private long withdraw() {
@@ -44,6 +47,7 @@ final class WithdrawalTest {
         candidacy.withdraw();
         Election.Vote shorter = new Election.Vote(1, LAST - 1, EPOCH, 1);
 
-        assertThat(candidacy.zxid(SID, LAST, EPOCH, shorter, true)).isNegative();
+        assertThat(candidacy.standing(SID, LAST, EPOCH, shorter, true).firstChoice(SID, 1).zxid())
+                .isNegative();
     }
 }

@@ -1,7 +1,7 @@
 package zabra.peer.replica;
 
 import java.util.List;
-import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
 import zabra.consensus.zab.Zab;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.PeerLink;
@@ -30,7 +30,7 @@ record ZabInbox(
 
     @Override
     public void vote(long from, Notification notification) {
-        events.voted(from, notification.zxid() != Election.NO_DATABASE);
+        events.voted(from, !Standing.abstains(notification));
         replica.execute(() -> {
             keeper.voted(from, notification);
             zab.onVote(from, notification);
