@@ -52,7 +52,13 @@ final class LostDataScenariosTest {
         TWO_OF_THREE_BEGIN(3, Run::beginWithoutTheThird),
         A_VOTER_COPIES_AN_EMPTY_TREE_TWICE(2, Run::interruptTheCopyOfAnEmptyTree),
         WITH_AGREED_TWO_OF_THREE_WAIT(3, Run::waitWithAgreed),
-        A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE(3, Run::keepTheOldData);
+        A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE(3, Run::keepTheOldData),
+        A_NEW_ENSEMBLE_WITHOUT_ZNODES_TAKES_THE_SURVIVORS_TREE(3, Run::giveWayToTheOldData),
+        A_ROLLING_UPDATE_WITHOUT_VOLUMES(3, Run::replaceEachDiskInTurn),
+        A_COPY_OUTLIVES_A_RESTART_AND_IS_PASSED_ON(3, Run::passACopyOn),
+        A_COPY_HAS_THE_END_OF_THE_LOG(3, Run::copyAnUndeliveredWrite),
+        AN_OPERATOR_GIVES_UP_THE_THIRD(3, it -> it.giveUpTheThird(Autocreate.TRUE)),
+        AN_OPERATOR_GIVES_UP_THE_THIRD_WITH_AGREED(3, it -> it.giveUpTheThird(Autocreate.AGREED));
 
         private final int voters;
 
@@ -101,6 +107,9 @@ final class LostDataScenariosTest {
                 + " TWO_EMPTY_VOTERS_WAIT_FOR_A_VOTER_THAT_THEY_HAVE_HEARD",
         "an empty voter gives up a damaged one, NOBODY_GIVES_UP_A_DAMAGED_VOTER",
         "a follower does not believe its empty leader, THE_LEADER_OF_TWO_LOSES_ITS_DISK_IN_SILENCE",
+        "a waiting voter copies nothing, A_ROLLING_UPDATE_WITHOUT_VOLUMES",
+        "a start drops the copy, A_COPY_OUTLIVES_A_RESTART_AND_IS_PASSED_ON",
+        "a copy has only the delivered transactions, A_COPY_HAS_THE_END_OF_THE_LOG",
         "a first start needs all voters, TWO_OF_THREE_BEGIN",
         "no server knows its ensemble, A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE"
     })
@@ -204,8 +213,11 @@ final class LostDataScenariosTest {
             assertAllHave("/a");
         }
 
+        /** The survivor gives no copy, as if it ran ZooKeeper. */
         void waitForTheSurvivor() {
             loseAllDisksBut(1);
+            ensemble.rewrite(
+                    message -> message instanceof QuorumMessage.CopyRequest ? null : message);
             ensemble.start(all.get(0), all.get(1));
             assertNobodyServes();
             all.get(0).kill();
@@ -323,17 +335,101 @@ final class LostDataScenariosTest {
 
         /** The new ensemble has the higher epoch, and no znode that contradicts the old one. */
         void keepTheOldData() {
+            beginBesideASurvivor();
+            write("/new");
+            int joins = ensemble.sent(QuorumMessage.FollowerInfo.class).size();
+            ensemble.start(all.get(0));
+            ensemble.run(LONG_MILLIS);
+            assertThat(all.get(0).isServing()).isFalse();
+            assertThat(ensemble.sent(QuorumMessage.FollowerInfo.class)).hasSize(joins);
+
+            all.get(1).kill();
+            ensemble.run(5_000);
+            ensemble.start(all.get(1));
+            ensemble.run(LONG_MILLIS);
+            assertThat(all).map(Machine::isServing).containsExactly(false, true, true);
+        }
+
+        void giveWayToTheOldData() {
+            beginBesideASurvivor();
+            ensemble.start(all.get(0));
+            all.get(1).kill();
+            ensemble.run(5_000);
+            ensemble.start(all.get(1));
+            assertAllHave("/a");
+        }
+
+        private void beginBesideASurvivor() {
             loseAllDisksBut(1);
             for (int start = 0; start < 3; start++) {
                 ensemble.killAll();
                 ensemble.start(all.get(1), all.get(2));
                 ensemble.serving().run(1_000);
             }
-            int joins = ensemble.sent(QuorumMessage.FollowerInfo.class).size();
-            ensemble.start(all.get(0));
-            ensemble.run(LONG_MILLIS);
-            assertThat(all.get(0).isServing()).isFalse();
-            assertThat(ensemble.sent(QuorumMessage.FollowerInfo.class)).hasSize(joins);
+        }
+
+        /**
+         * The next server stops as soon as a process runs, which is before that process has joined.
+         */
+        void replaceEachDiskInTurn() {
+            write("/a");
+            ensemble.judgingNothing().run(1_000);
+            for (Machine machine : all.reversed()) {
+                machine.kill();
+                machine.replaceDisk();
+                ensemble.run(1_000);
+                ensemble.start(machine);
+            }
+            assertAllHave("/a");
+        }
+
+        /** No two voters run beside the third, so nobody may serve before the end. */
+        void passACopyOn() {
+            loseAllDisksBut(1);
+            for (int holder = 0; holder < 2; holder++) {
+                ensemble.start(all.get(holder), all.get(holder + 1));
+                assertNobodyServes();
+                ensemble.killAll();
+                all.get(holder).replaceDisk();
+            }
+            all.forEach(ensemble::start);
+            assertAllHave("/a");
+        }
+
+        /** The client has its reply, and the only other voter with the write has no commit. */
+        void copyAnUndeliveredWrite() {
+            ScriptedClient client = write("/a");
+            Machine leader = ensemble.leader();
+            Machine source = ensemble.follower(0);
+            Machine empty = ensemble.follower(1);
+            ensemble.move(client, leader, 40_000);
+            ensemble.run(100);
+            ensemble.judgingNothing().delay(source, QuorumMessage.Commit.class);
+            empty.replaceDisk();
+            ensemble.complete(client.create("/b"));
+            leader.replaceDisk();
+            ensemble.breakDelayedLink(source);
+            ensemble.start(empty);
+            assertNobodyServes();
+            source.replaceDisk();
+            ensemble.start(leader, source);
+            assertAllHave("/b");
+        }
+
+        void giveUpTheThird(Autocreate autocreate) {
+            write("/a");
+            ensemble.judgingNothing().killAll();
+            all.forEach(each -> each.setAutocreate(autocreate));
+            Machine empty = all.get(1);
+            empty.replaceDisk();
+            ensemble.start(all.get(0), empty);
+            ensemble.run(1_000);
+            empty.member().giveUp(Set.of(1L));
+            assertNobodyServes();
+            empty.member().giveUp(Set.of(3L));
+            assertAllHave("/a");
+            ensemble.start(all.get(2));
+            assertAllHave("/a");
         }
 
         /** The first machines keep the znode {@code /a}. */

@@ -9,8 +9,8 @@ import zabra.protocol.Zxid;
  * The files {@code acceptedEpoch} and {@code currentEpoch} beside the snapshots: the number of an
  * epoch in decimal. Only members of an ensemble use them. One thread.
  *
- * <p>Invariant, at every moment on disk: {@code current <= accepted}, and neither ever decreases. A
- * value is in the file before this object returns it.
+ * <p>Invariant, at every moment on disk: {@code current <= accepted}, and only {@link #lower}
+ * decreases them. A value is in the file before this object returns it.
  */
 public final class EpochFiles {
     /**
@@ -127,6 +127,13 @@ public final class EpochFiles {
             write(CURRENT, epoch);
             epochs = new Epochs(now.accepted(), epoch);
         }
+    }
+
+    /** For a server that has dropped its history, and has no vote. The current epoch becomes 0. */
+    public void lower(long accepted) throws IOException {
+        write(CURRENT, 0);
+        write(ACCEPTED, accepted);
+        epochs = new Epochs(accepted, 0);
     }
 
     private StorageException contradiction(String name, long value, String other) {

@@ -469,7 +469,7 @@ public final class Snapshots {
             repair = null;
             before.run(Optional.empty());
             if (copying) {
-                UnfinishedCopy.begin(snapshots);
+                UnfinishedCopy.beginKept(snapshots);
             }
             snapshots.rename(temporary, name);
             StateInstallation.complete(snapshots, logs);

@@ -1,19 +1,25 @@
 package zabra.storage;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
  * The file {@code copying} beside the snapshots. It marks a server that began without data and is
  * copying the history of the others. While it exists, the other files are incomplete: the server
- * may lack transactions that it once had acknowledged. So it must not vote, and deletes them at the
- * next start.
+ * may lack transactions that it once had acknowledged. So it must not vote.
  *
- * <p>The file appears only when the leader's state arrives. So an operator can copy files to a
- * server that waited for a leader in vain.
+ * <p>A line of text in the file says that the other files are a tree that the server may keep as a
+ * copy. Beside an empty file, the next start deletes them.
+ *
+ * <p>The file appears only when a state arrives. So an operator can copy files to a server that
+ * waited for a leader in vain.
  */
 public final class UnfinishedCopy {
     private static final String NAME = "copying";
+    private static final byte[] KEPT =
+            "These files are a copy that may lack the last writes.\n"
+                    .getBytes(StandardCharsets.US_ASCII);
 
     private UnfinishedCopy() {}
 
@@ -23,6 +29,18 @@ public final class UnfinishedCopy {
             mark.sync();
         }
         snapshots.syncDirectory();
+    }
+
+    /** Marks data that the next start may keep; durable when this returns. */
+    static void beginKept(Disk snapshots) throws IOException {
+        if (!isKept(snapshots)) {
+            DurableFiles.replace(snapshots, NAME, KEPT);
+        }
+    }
+
+    /** Whether there is a mark, and a start may keep the data beside it. */
+    public static boolean isKept(Disk snapshots) throws IOException {
+        return isBegun(snapshots) && snapshots.size(NAME) > 0;
     }
 
     /** Whether there is a mark. */

@@ -15,6 +15,12 @@ record Joint(Quorums present, Quorums proposed) implements Quorums {
         return present.containsQuorum(sids) && proposed.containsQuorum(sids);
     }
 
+    /** Before the change, and after its commit, a quorum of one membership acknowledges writes. */
+    @Override
+    public boolean meetsEachQuorum(Set<Long> sids) {
+        return present.meetsEachQuorum(sids) && proposed.meetsEachQuorum(sids);
+    }
+
     @Override
     public SortedSet<Long> voters() {
         SortedSet<Long> voters = new TreeSet<>(present.voters());

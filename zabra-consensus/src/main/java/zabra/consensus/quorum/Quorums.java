@@ -2,6 +2,7 @@ package zabra.consensus.quorum;
 
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The sets of servers that may decide for the whole ensemble. Immutable.
@@ -13,6 +14,15 @@ import java.util.SortedSet;
 public sealed interface Quorums permits Majority, Hierarchical, Joint {
     /** Whether the voters among {@code sids} are a quorum. */
     boolean containsQuorum(Set<Long> sids);
+
+    /**
+     * Whether each quorum includes one of these servers. They then have each acknowledged write.
+     */
+    default boolean meetsEachQuorum(Set<Long> sids) {
+        Set<Long> others = new TreeSet<>(voters());
+        others.removeAll(sids);
+        return !containsQuorum(others);
+    }
 
     /** The voters, in the order of their numbers, also those without weight. */
     SortedSet<Long> voters();

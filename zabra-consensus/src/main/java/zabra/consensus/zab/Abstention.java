@@ -5,6 +5,9 @@ public enum Abstention {
     /** The directories have no data. The member may have had some, or may be new. */
     EMPTY("it has no data"),
 
+    /** The member has started without data, and has copied a tree that may lack the last writes. */
+    UNFINISHED_COPY("it has lost its data, and its copy may lack the last writes"),
+
     /** A snapshot or a log cannot be read, or all snapshots are missing. */
     DAMAGED("its data is damaged"),
 

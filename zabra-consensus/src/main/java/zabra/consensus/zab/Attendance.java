@@ -7,6 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.election.Remains;
 import zabra.consensus.election.Standing;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 
@@ -28,7 +30,7 @@ final class Attendance {
         SETTLED,
         /** The voter has no data, and does not vote. */
         EMPTY,
-        /** The voter has only its snapshots, and does not vote. */
+        /** The voter has only its snapshots or an unfinished copy, and does not vote. */
         WITHOUT_LOG,
         /** The voter has damaged files, or waits after a restore. */
         ABSTAINING,
@@ -49,6 +51,11 @@ final class Attendance {
     /** The voters that have shown, at any time since the start, that the ensemble is not new. */
     private final Set<Long> witnesses = new TreeSet<>();
 
+    /** The absent voters for which an operator does not want to wait. */
+    private final Set<Long> givenUp = new TreeSet<>();
+
+    private boolean knowsSingleServers;
+
     /** A new election begins. Each voter must vote again. */
     void clear() {
         votes.clear();
@@ -66,6 +73,7 @@ final class Attendance {
 
     void voted(long voter, Notification vote) {
         connected.add(voter);
+        givenUp.remove(voter);
         if (!heard.add(voter) || vote.state() != PeerState.LOOKING) {
             votes.put(voter, vote);
         }
@@ -74,9 +82,38 @@ final class Attendance {
         }
     }
 
-    /** That voter runs as a single server, and has transactions. */
-    void runsAlone(long voter) {
-        witnesses.add(voter);
+    /** See {@link Zab#onSingleServers}. */
+    void singleServers(Set<Long> withData) {
+        witnesses.addAll(withData);
+        knowsSingleServers = true;
+    }
+
+    boolean knowsSingleServers() {
+        return knowsSingleServers;
+    }
+
+    /** See {@link Zab#giveUp}. */
+    void giveUp(Set<Long> voters) {
+        givenUp.addAll(voters);
+    }
+
+    boolean isGivenUp(long voter) {
+        return givenUp.contains(voter);
+    }
+
+    /** Whether that voter has other voters in its file, and no version says which list is later. */
+    boolean listsOtherVoters(long voter, Membership own) {
+        try {
+            return vote(voter)
+                    .map(Notification::config)
+                    .map(Membership::parse)
+                    .filter(theirs ->
+                            theirs.version() == own.version()
+                                    && !theirs.voters().equals(own.voters()))
+                    .isPresent();
+        } catch (InvalidMembershipException e) {
+            return false;
+        }
     }
 
     boolean isWitness(long voter) {

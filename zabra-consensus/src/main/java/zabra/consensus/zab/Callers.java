@@ -86,6 +86,12 @@ final class Callers {
         }
     }
 
+    /** Hands that link to the caller of this method, unless it has said something. */
+    boolean release(Link link) {
+        Caller who = callers.get(link);
+        return who != null && who.said.isEmpty() && callers.remove(link, who);
+    }
+
     void closed(Link link) {
         callers.remove(link);
     }

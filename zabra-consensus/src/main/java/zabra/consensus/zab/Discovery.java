@@ -95,12 +95,22 @@ final class Discovery {
         }
     }
 
+    /**
+     * The link of that voter has closed. The voter may lose its disk, and so forget its promise.
+     */
+    void forget(long sid) {
+        promised.remove(sid);
+        withoutHistory.remove(sid);
+    }
+
     boolean isPromised() {
-        Quorums quorums = roster.quorums();
-        Set<Long> uncompared = new TreeSet<>(quorums.voters());
-        uncompared.removeAll(promised);
-        uncompared.addAll(withoutHistory);
-        return quorums.containsQuorum(promised)
-                && (withoutHistory.isEmpty() || !quorums.containsQuorum(uncompared));
+        return isEnough(roster.quorums(), promised, withoutHistory);
+    }
+
+    /** Whether a leader may begin its epoch with these promises. */
+    static boolean isEnough(Quorums quorums, Set<Long> promised, Set<Long> withoutHistory) {
+        Set<Long> compared = new TreeSet<>(promised);
+        compared.removeAll(withoutHistory);
+        return quorums.containsQuorum(promised) && quorums.meetsEachQuorum(compared);
     }
 }

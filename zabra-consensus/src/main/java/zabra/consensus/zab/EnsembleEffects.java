@@ -148,6 +148,14 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
      */
     void admit();
 
+    /**
+     * Replaces the history, which has no write, by an empty tree, and sets the current epoch to 0.
+     * The server then has no vote, as after the loss of its disk. Answer with {@code onForgotten}.
+     */
+    default void forget(long acceptedEpoch) {
+        throw new IllegalStateException("the tree has writes");
+    }
+
     // ---- serving
 
     /** The role has changed. If the server was serving clients, it stops. */

@@ -33,6 +33,8 @@ final class History implements Server.Log {
         record Admitted() implements Step {}
 
         record Reloaded() implements Step {}
+
+        record Forgotten(long acceptedEpoch) implements Step {}
     }
 
     private final EnsembleEffects effects;
@@ -54,6 +56,7 @@ final class History implements Server.Log {
     private boolean blurred;
 
     private boolean disputed;
+    private boolean hasForgotten;
 
     /** The last epoch that this process has led, and the end of its initial history. */
     private long ledEpoch = -1;
@@ -354,6 +357,10 @@ final class History implements Server.Log {
 
     void installed(long zxid) {
         report(new Step.Installed(zxid));
+        replacedBy(zxid);
+    }
+
+    private void replacedBy(long zxid) {
         disputed = false;
         lastLogged = zxid;
         durable = zxid;
@@ -391,6 +398,33 @@ final class History implements Server.Log {
             window.reset(found);
             roster.truncated(found);
         }
+    }
+
+    /** A second time, this server could forget a leader's empty tree again and again. */
+    boolean mayForget() {
+        return isVoting() && isSettled() && !hasForgotten && exclusion().isEmpty();
+    }
+
+    /** Drops a history without writes, and its epochs. This server then counts as empty. */
+    void forget() {
+        hasForgotten = true;
+        // The versions of the members must still grow.
+        long epoch = Zxid.epoch(roster.current().version());
+        roster.truncated(0);
+        steps.add(new Step.Forgotten(epoch));
+        effects.forget(epoch);
+    }
+
+    void forgotten() {
+        if (!(steps.poll() instanceof Step.Forgotten(long epoch))) {
+            throw new IllegalStateException("forgotten without a request");
+        }
+        abstention = Optional.of(Abstention.EMPTY);
+        acceptedEpoch = epoch;
+        currentEpoch = 0;
+        ledEpoch = -1;
+        committed = 0;
+        replacedBy(0);
     }
 
     /** No state came in the place of the one that was unloaded. */

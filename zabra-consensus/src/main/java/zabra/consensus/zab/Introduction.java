@@ -29,15 +29,17 @@ record Introduction(
     /** The first message of this server. */
     static QuorumMessage by(PhaseContext member, boolean observes) {
         long acceptedEpoch = member.history().acceptedEpoch();
-        LearnerInfo info =
-                LearnerInfo.ofZabra(
-                        member.options().sid(),
-                        member.roster().current().version(),
-                        member.failover().isEnabled(),
-                        member.preferences().own());
         return observes
-                ? new ObserverInfo(acceptedEpoch, info)
-                : new FollowerInfo(acceptedEpoch, info);
+                ? new ObserverInfo(acceptedEpoch, infoOf(member))
+                : new FollowerInfo(acceptedEpoch, infoOf(member));
+    }
+
+    static LearnerInfo infoOf(PhaseContext member) {
+        return LearnerInfo.ofZabra(
+                member.options().sid(),
+                member.roster().current().version(),
+                member.failover().isEnabled(),
+                member.preferences().own());
     }
 
     /**

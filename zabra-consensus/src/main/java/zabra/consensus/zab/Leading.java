@@ -180,6 +180,9 @@ final class Leading implements Phase, Leader {
     }
 
     private void gone(LearnerState learner, String why, boolean expected) {
+        if (learner.isIntroduced()) {
+            discovery.forget(learner.sid());
+        }
         if (broadcast != null) {
             broadcast.remove(learner);
         }

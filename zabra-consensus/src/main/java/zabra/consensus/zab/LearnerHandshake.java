@@ -43,6 +43,10 @@ final class LearnerHandshake {
     }
 
     private void introduce(LearnerState learner, QuorumMessage message) throws Breach {
+        if (message instanceof QuorumMessage.CopyRequest) {
+            leading.drop(learner, "it has asked for a copy before it knew of this leader", true);
+            return;
+        }
         Introduction introduction = Introduction.of(message, member, --anonymous);
         LearnerState old = learners.introducedAs(introduction.sid());
         if (old != null) {

@@ -1,8 +1,12 @@
 package zabra.consensus.zab;
 
+import java.util.Optional;
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Remains;
 import zabra.consensus.election.Standing;
+import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
@@ -17,6 +21,7 @@ import zabra.protocol.quorum.QuorumMessage;
 final class Looking implements Phase {
     private final PhaseContext member;
     private final Callers callers;
+    private final IncomingCopy copy;
     private boolean electing;
 
     /** Since when other voters have taken this server for elected. */
@@ -24,6 +29,7 @@ final class Looking implements Phase {
 
     Looking(PhaseContext member) {
         this.member = member;
+        copy = new IncomingCopy(member);
         // A caller that waits longer follows an earlier election, and its vote may be needed.
         long electionMillis = member.options().timing().electionWaitMillis();
         callers = new Callers(member, 0, member.ticks(1) + electionMillis);
@@ -56,14 +62,32 @@ final class Looking implements Phase {
 
     @Override
     public boolean keepsVotes() {
-        return !electing;
+        return !electing || copy.isReceiving();
+    }
+
+    @Override
+    public void readmit() {
+        if (!keepsVotes()) {
+            member.voting().readmit(copy);
+        }
     }
 
     @Override
     public void voted(long from, Notification notification) {
-        if (member.voting().learnMembers(from, notification) && electing) {
+        boolean adopted = member.voting().learnMembers(from, notification);
+        if (keepsVotes()) {
+            return;
+        }
+        if (member.voting().hasNothingToKeep()) {
+            member.outgoingCopies().close();
+            member.voting().abstain(new Remains.Nothing());
+            member.history().forget();
+            member.look(
+                    "this server has no znodes, and the other voters have another ensemble's id, so"
+                            + " it now counts as empty");
+        } else if (adopted) {
             member.voting().look();
-        } else if (electing && member.roster().isVoter(from) && isChosenBy(from, notification)) {
+        } else if (member.roster().isVoter(from) && isChosenBy(from, notification)) {
             chosenSince = Math.min(chosenSince, member.now());
             if (member.now() - chosenSince > member.ticks(2)) {
                 member.voting()
@@ -104,6 +128,7 @@ final class Looking implements Phase {
 
     @Override
     public void close() {
+        copy.close();
         callers.close();
     }
 
@@ -120,12 +145,40 @@ final class Looking implements Phase {
 
     @Override
     public void message(Link link, QuorumMessage message) {
-        callers.message(link, message);
+        if (message instanceof QuorumMessage.CopyRequest(LearnerInfo info)
+                && !keepsVotes()
+                && callers.release(link)) {
+            member.outgoingCopies().give(link, info.sid());
+        } else {
+            callers.message(link, message);
+            copy.message(link, message);
+        }
+    }
+
+    @Override
+    public void dialed(long whom, Link connected) {
+        copy.dialed(whom, connected);
+    }
+
+    @Override
+    public void dialFailed(long whom) {
+        copy.dialFailed(whom);
+    }
+
+    @Override
+    public void progress(Link link) {
+        copy.progress(link);
+    }
+
+    @Override
+    public void snapshotReceived(Link link, Optional<Membership> membership) {
+        copy.received(link, membership);
     }
 
     @Override
     public void closed(Link link) {
         callers.closed(link);
+        copy.closed(link);
     }
 
     @Override
@@ -141,11 +194,14 @@ final class Looking implements Phase {
     @Override
     public void time() {
         callers.time();
+        copy.time();
     }
 
     @Override
     public long nextMillis() {
-        return callers.nextMillis();
+        return Math.min(
+                Math.min(callers.nextMillis(), copy.nextMillis()),
+                keepsVotes() ? Learners.NEVER : member.voting().nextMillis());
     }
 
     @Override

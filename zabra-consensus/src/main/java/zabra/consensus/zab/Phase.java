@@ -51,6 +51,9 @@ sealed interface Phase permits Looking, Leading, JoiningLeader, Following, Stopp
         return false;
     }
 
+    /** A voter without data takes its next step, if one is due. */
+    default void readmit() {}
+
     /** The election has decided. */
     default void decided(long elected) {}
 

@@ -24,6 +24,8 @@ interface PhaseContext extends Server {
 
     ClosingLinks closingLinks();
 
+    OutgoingCopies outgoingCopies();
+
     Failover failover();
 
     StartWaits startWaits();

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Remains;
+import zabra.consensus.election.Standing;
 import zabra.consensus.election.VoteOrder;
+import zabra.consensus.quorum.Memberships;
 import zabra.consensus.quorum.Quorums;
 import zabra.consensus.zab.Attendance.Presence;
 import zabra.protocol.quorum.Notification;
@@ -14,25 +17,51 @@ import zabra.protocol.quorum.Notification;
 /**
  * Decides what a voter without data does while it finds no leader. The voter may have lost
  * acknowledged writes, so it waits while an absent voter could have a write that no present voter
- * has.
+ * has. The decision changes nothing.
+ *
+ * @param own what the voter has
+ * @param members the members that the voter knows, also those of a change that it has only heard of
+ * @param waitedMillis for how long {@link #lacksOnlyData} has been true
  */
-final class Readmission {
+record Readmission(Own own, Memberships members, Attendance attendance, long waitedMillis) {
+    /**
+     * @param ensembleId the id in the voter's tree; 0 for none
+     */
+    record Own(
+            long sid,
+            Abstention why,
+            Remains remains,
+            long currentEpoch,
+            long ensembleId,
+            Autocreate autocreate) {}
+
     /** What the voter does next. */
     sealed interface Step {
         /**
          * @param voters the voters that must come; empty if the present voters must act
+         * @param untilMillis the value of {@code waitedMillis} that ends this wait; {@link
+         *     Learners#NEVER} for none
          */
-        record Wait(SortedSet<Long> voters) implements Step {}
+        record Wait(SortedSet<Long> voters, long untilMillis) implements Step {}
 
-        /**
-         * The voter helps to elect a server with that history or a better one, and copies it.
-         *
-         * @param hasAllWrites whether that history has each acknowledged write for certain
-         */
-        record Support(Election.Vote least, boolean hasAllWrites) implements Step {}
+        /** The voter waits for these voters, and meanwhile copies the tree of the source. */
+        record Copy(SortedSet<Long> voters, long source) implements Step {}
+
+        /** The voter helps to elect a server with that history or a better one, and copies it. */
+        record Support(Election.Vote least, Proof proof) implements Step {}
 
         /** The voter votes with what its files have, which may be nothing. */
         record Vote(String why) implements Step {}
+    }
+
+    /** What shows that a supported leader has each acknowledged write. */
+    enum Proof {
+        /** The leader compares the real histories of the voters with data. */
+        PROMISES,
+        /** The voters with data cannot all reach one leader, so only their votes show it. */
+        VOTES,
+        /** Nothing. Writes that only the lost disks had are gone. */
+        NONE
     }
 
     /** A first start waits so long for a voter that takes no connection. */
@@ -41,100 +70,139 @@ final class Readmission {
     /** The same for a voter that is connected, and does not vote. */
     private static final long SILENT_MILLIS = 20_000;
 
-    private static final Step FOR_LEADER = new Step.Wait(new TreeSet<>());
+    private static final Step FOR_LEADER = waitFor(new TreeSet<>());
 
-    private final PhaseContext member;
-    private final Attendance attendance;
-
-    /** Since when the present voters are a quorum. */
-    private long quorumSince = Learners.NEVER;
-
-    /** When the present wait ends. */
-    private long dueAt = Learners.NEVER;
-
-    private boolean hasAskedSingleServers;
-
-    Readmission(PhaseContext member, Attendance attendance) {
-        this.member = member;
-        this.attendance = attendance;
+    /** Whether the present voters are a quorum, and those with data are none. */
+    boolean lacksOnlyData() {
+        Quorums quorums = members.quorums();
+        return others(Presence.SETTLED).isEmpty()
+                && !quorums.containsQuorum(others(Presence.WITH_DATA))
+                && quorums.containsQuorum(allBut(missing()));
     }
 
-    /** See {@link Zab#onSingleServers}. */
-    void singleServers(Set<Long> withData) {
-        withData.forEach(attendance::runsAlone);
-        hasAskedSingleServers = true;
-    }
-
-    /** The time at which {@link #next} may give another answer without any new vote. */
-    long nextMillis() {
-        return dueAt > member.now() ? dueAt : Learners.NEVER;
-    }
-
-    Step next(Abstention own) {
-        Quorums quorums = member.roster().quorums();
+    Step next() {
         SortedSet<Long> withData = others(Presence.WITH_DATA);
         SortedSet<Long> settled = others(Presence.SETTLED);
-        SortedSet<Long> missing = others(Presence.ABSENT, Presence.SILENT);
-        dueAt = Learners.NEVER;
-        if (!settled.isEmpty() || quorums.containsQuorum(withData)) {
-            quorumSince = Learners.NEVER;
+        if (!settled.isEmpty()) {
             // If too few voters have a leader, they may need a restart with the new members.
-            return quorums.containsQuorum(settled) ? FOR_LEADER : new Step.Wait(settled);
+            return members.quorums().containsQuorum(settled) ? FOR_LEADER : waitFor(settled);
         }
-        if (!quorums.containsQuorum(allBut(missing))) {
-            quorumSince = Learners.NEVER;
-            return new Step.Wait(missing);
+        if (members.quorums().containsQuorum(withData)) {
+            return besideQuorum(withData);
         }
-        quorumSince = Math.min(quorumSince, member.now());
-        if (!quorums.containsQuorum(allBut(withData))) {
+        if (!lacksOnlyData()) {
+            return copyOrWait();
+        }
+        if (members.electorate().meetsEachQuorum(withData)) {
             // Each quorum that has acknowledged a write includes a voter with data.
-            return support(own, withData, true);
+            return support(withData, Proof.PROMISES);
         }
         // A damaged voter may have the last copy of a write. Only a person can give that up.
-        if (own == Abstention.DAMAGED
-                || !others(Presence.ABSTAINING).isEmpty()
-                || !goesOn(own, missing)) {
-            return new Step.Wait(missing);
+        if (own.why == Abstention.DAMAGED || !others(Presence.ABSTAINING).isEmpty()) {
+            return copyOrWait();
         }
-        return withBestData(own, withData);
+        if (goesOn()) {
+            return withBestData(withData);
+        }
+        if (mayBeFirstStart()) {
+            boolean silent = !others(Presence.SILENT).isEmpty() || !attendance.knowsSingleServers();
+            long millis = silent ? SILENT_MILLIS : ABSENT_MILLIS;
+            return waitedMillis >= millis
+                    ? withBestData(withData)
+                    : new Step.Wait(missing(), millis);
+        }
+        return copyOrWait();
+    }
+
+    /**
+     * These voters elect a leader by themselves, unless an operator is replacing a host by editing
+     * the files. Voters with different lists may then count too few votes of each other.
+     */
+    private Step besideQuorum(SortedSet<Long> withData) {
+        SortedSet<Long> withOtherList = new TreeSet<>(withData);
+        withOtherList.removeIf(voter -> !attendance.listsOtherVoters(voter, members.current()));
+        boolean showRealHistories =
+                withData.stream()
+                        .allMatch(voter ->
+                                Standing.of(vote(voter)).orElseThrow() instanceof Standing.Votes);
+        boolean helps =
+                !withOtherList.isEmpty()
+                        && own.autocreate == Autocreate.TRUE
+                        && members.equals(Memberships.of(members.current()))
+                        && showRealHistories
+                        && ensembles(withData).size() <= 1;
+        return helps ? supportBest(withData, Proof.VOTES) : waitFor(withOtherList);
+    }
+
+    /**
+     * The best running voter may be the next to lose its disk. ZooKeeper would have a second copy
+     * by then. A voter with damaged files or without its log keeps them, because a person may mend
+     * them.
+     */
+    private Step copyOrWait() {
+        boolean copies =
+                own.autocreate != Autocreate.FALSE
+                        && (own.why == Abstention.EMPTY || own.why == Abstention.UNFINISHED_COPY);
+        long newest = own.remains instanceof Remains.Snapshot(long zxid) ? zxid : 0;
+        long source = -1;
+        for (long voter : others(Presence.WITH_DATA, Presence.WITHOUT_LOG, Presence.ABSTAINING)) {
+            if (copies
+                    && vote(voter).offeredZxid() > newest
+                    && !differ(own.ensembleId, vote(voter).ensembleId())) {
+                source = voter;
+                newest = vote(voter).offeredZxid();
+            }
+        }
+        return source < 0 ? waitFor(missing()) : new Step.Copy(missing(), source);
+    }
+
+    private static Step waitFor(SortedSet<Long> voters) {
+        return new Step.Wait(voters, Learners.NEVER);
     }
 
     /** Whether the voters go on with what they have, although a quorum of them lacks data. */
-    private boolean goesOn(Abstention own, Set<Long> missing) {
-        boolean isEmpty = own == Abstention.EMPTY;
-        return switch (member.history().autocreate()) {
-            case TRUE -> missing.isEmpty() || (isEmpty && isFirstStartDue(missing));
-            case AGREED ->
-                    missing.isEmpty()
-                            && isEmpty
-                            && others(Presence.WITH_DATA).isEmpty()
-                            && hasNobodyHadLeader();
-            case FALSE -> missing.isEmpty() && !isEmpty;
+    private boolean goesOn() {
+        SortedSet<Long> missing = missing();
+        if (!missing.isEmpty()) {
+            return missing.stream().allMatch(attendance::isGivenUp);
+        }
+        boolean isEmpty = own.why == Abstention.EMPTY;
+        return switch (own.autocreate) {
+            case TRUE -> true;
+            case AGREED -> isEmpty && others(Presence.WITH_DATA).isEmpty() && hasNobodyHadLeader();
+            case FALSE -> !isEmpty;
         };
     }
 
     /**
      * Only the voter with the newest snapshot goes on without its log, and only if no log reaches
-     * as far. An election cannot choose, because it prefers the epochs of the lost logs.
+     * as far. An election cannot choose, because it prefers the epochs of the lost logs. A copy of
+     * another ensemble's tree never beats a log.
      */
-    private Step withBestData(Abstention own, SortedSet<Long> withData) {
-        long owner = own == Abstention.WITHOUT_LOG ? member.sid() : -1;
-        long newest = owner < 0 ? -1 : member.history().remains();
+    private Step withBestData(SortedSet<Long> withData) {
+        Set<Long> ensembles = ensembles(withData);
+        if (ensembles.stream().anyMatch(id -> differ(id, own.ensembleId))) {
+            return FOR_LEADER;
+        }
+        long newest = own.remains instanceof Remains.Snapshot(long zxid) ? zxid : -1;
+        long owner = newest < 0 ? -1 : own.sid;
         for (long voter : others(Presence.WITHOUT_LOG)) {
-            long snapshot = attendance.vote(voter).orElseThrow().snapshotZxid();
-            if (snapshot > newest || (snapshot == newest && voter > owner)) {
+            long snapshot = vote(voter).snapshotZxid();
+            boolean foreign =
+                    ensembles.stream().anyMatch(id -> differ(id, vote(voter).ensembleId()));
+            if (!foreign && (snapshot > newest || (snapshot == newest && voter > owner))) {
                 owner = voter;
                 newest = snapshot;
             }
         }
         if (best(withData).isPresent() && (owner < 0 || best(withData).get().zxid() >= newest)) {
-            return support(own, withData, false);
+            return support(withData, Proof.NONE);
         }
         if (owner < 0) {
             return new Step.Vote("no voter is known to have data: a new ensemble begins");
         }
-        return owner == member.sid()
-                ? new Step.Vote("all voters run, and no quorum has a log")
+        return owner == own.sid
+                ? new Step.Vote("no quorum has a log, and this server has the newest tree")
                 : FOR_LEADER;
     }
 
@@ -142,23 +210,16 @@ final class Readmission {
      * Two empty voters look like a first start, also if they have lost their disks. First starts
      * are far more common, so the voters begin unless they have heard of data.
      */
-    private boolean isFirstStartDue(Set<Long> missing) {
-        if (member.history().currentEpoch() > 0
-                || !hasNobodyHadLeader()
-                || missing.stream().anyMatch(attendance::isWitness)) {
-            return false;
-        }
-        boolean silent = !others(Presence.SILENT).isEmpty() || !hasAskedSingleServers;
-        return hasWaited(silent ? SILENT_MILLIS : ABSENT_MILLIS);
-    }
-
-    private boolean hasWaited(long millis) {
-        dueAt = quorumSince + millis;
-        return member.now() >= dueAt;
+    private boolean mayBeFirstStart() {
+        return own.autocreate == Autocreate.TRUE
+                && own.why == Abstention.EMPTY
+                && own.currentEpoch == 0
+                && hasNobodyHadLeader()
+                && missing().stream().noneMatch(attendance::isWitness);
     }
 
     private boolean hasNobodyHadLeader() {
-        return member.roster().quorums().voters().stream()
+        return members.electorate().voters().stream()
                 .flatMap(voter -> attendance.vote(voter).stream())
                 .allMatch(vote -> vote.peerEpoch() <= 0);
     }
@@ -168,24 +229,28 @@ final class Readmission {
      * usually needs the voters with data. Two voters can still both help, so {@link Discovery} has
      * the real guard. A vote can name a shorter history; see {@link Candidacy}.
      */
-    private Step support(Abstention own, Set<Long> withData, boolean hasAllWrites) {
+    private Step support(Set<Long> withData, Proof proof) {
         // The voters without a log help first, because the new epoch must be above their epochs.
         SortedSet<Long> withoutLog = others(Presence.WITHOUT_LOG);
         Set<Long> before = new TreeSet<>(withData);
-        if (own == Abstention.WITHOUT_LOG) {
-            before.addAll(withoutLog.headSet(member.sid()));
+        if (own.remains instanceof Remains.Snapshot) {
+            before.addAll(withoutLog.headSet(own.sid));
         } else {
             before.addAll(withoutLog);
-            before.addAll(others(Presence.EMPTY, Presence.ABSTAINING).headSet(member.sid()));
+            before.addAll(others(Presence.EMPTY, Presence.ABSTAINING).headSet(own.sid));
         }
         // An earlier helper may have settings or a release with which it never helps.
-        if (member.roster().quorums().containsQuorum(before) && !hasWaited(SILENT_MILLIS)) {
-            return FOR_LEADER;
+        if (members.quorums().containsQuorum(before) && waitedMillis < SILENT_MILLIS) {
+            return new Step.Wait(new TreeSet<>(), SILENT_MILLIS);
         }
+        return supportBest(withData, proof);
+    }
+
+    private Step supportBest(Set<Long> withData, Proof proof) {
         // The best server may have gone, or may have lost its data since that vote.
         return best(withData)
                 .filter(vote -> withData.contains(vote.leader()))
-                .<Step>map(vote -> new Step.Support(vote, hasAllWrites))
+                .<Step>map(vote -> new Step.Support(vote, proof))
                 .orElse(FOR_LEADER);
     }
 
@@ -194,9 +259,9 @@ final class Readmission {
         Election.Vote best = null;
         long round = 0;
         for (long voter : voters) {
-            Notification vote = attendance.vote(voter).orElseThrow();
+            Notification vote = vote(voter);
             var theirs = new Election.Vote(vote.leader(), vote.zxid(), vote.peerEpoch(), 0);
-            if (best == null || VoteOrder.of(member.roster().now()).isBetter(theirs, best)) {
+            if (best == null || VoteOrder.of(members).isBetter(theirs, best)) {
                 best = theirs;
             }
             round = Math.max(round, vote.electionEpoch());
@@ -204,15 +269,35 @@ final class Readmission {
         return best == null ? Optional.empty() : Optional.of(best.inRound(round));
     }
 
+    /** The ids in the data of these voters. */
+    private Set<Long> ensembles(Set<Long> voters) {
+        Set<Long> ids = new TreeSet<>();
+        voters.forEach(voter -> ids.add(vote(voter).ensembleId()));
+        ids.remove(0L);
+        return ids;
+    }
+
+    private static boolean differ(long id, long other) {
+        return VoteFilter.areOfDifferentEnsembles(id, other);
+    }
+
+    private Notification vote(long voter) {
+        return attendance.vote(voter).orElseThrow();
+    }
+
+    private SortedSet<Long> missing() {
+        return others(Presence.ABSENT, Presence.SILENT);
+    }
+
     private SortedSet<Long> allBut(Set<Long> some) {
-        SortedSet<Long> rest = new TreeSet<>(member.roster().quorums().voters());
+        SortedSet<Long> rest = new TreeSet<>(members.electorate().voters());
         rest.removeAll(some);
         return rest;
     }
 
     private SortedSet<Long> others(Presence... wanted) {
         Set<Presence> kinds = EnumSet.of(wanted[0], wanted);
-        SortedSet<Long> found = allBut(Set.of(member.sid()));
+        SortedSet<Long> found = allBut(Set.of(own.sid));
         found.removeIf(voter -> !kinds.contains(attendance.presence(voter)));
         return found;
     }

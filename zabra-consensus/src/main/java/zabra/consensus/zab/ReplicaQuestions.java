@@ -16,6 +16,9 @@ public interface ReplicaQuestions {
     /** The id of the ensemble that the tree belongs to; 0 if the tree has none. */
     long ensembleId();
 
+    /** Whether the tree or the log has anything that a client has written. */
+    boolean hasWrites();
+
     /** Whether a digest has shown that the tree is not the one that its history describes. */
     boolean treeDiffers();
 

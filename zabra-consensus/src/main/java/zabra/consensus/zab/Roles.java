@@ -23,6 +23,7 @@ final class Roles implements PhaseContext {
     private final Shutdown shutdown;
     private final Preferences preferences;
     private final ClosingLinks closingLinks = new ClosingLinks(this);
+    private final OutgoingCopies outgoingCopies = new OutgoingCopies(this);
     private final NextLeader nextLeader = new NextLeader(this);
     private final Looking first;
     private Phase phase;
@@ -115,6 +116,11 @@ final class Roles implements PhaseContext {
     }
 
     @Override
+    public OutgoingCopies outgoingCopies() {
+        return outgoingCopies;
+    }
+
+    @Override
     public NextLeader nextLeader() {
         return nextLeader;
     }
@@ -154,6 +160,7 @@ final class Roles implements PhaseContext {
 
     /** Begins the role that the election has decided on, if it has. */
     void takeDecision() {
+        phase.readmit();
         Election.Vote vote = voting.takeDecision();
         if (vote != null) {
             phase.decided(vote.leader());
@@ -176,6 +183,7 @@ final class Roles implements PhaseContext {
     }
 
     private void join(JoiningLeader joining) {
+        outgoingCopies.close();
         if (joining.observes()) {
             enter(joining, Role.OBSERVING, PeerState.OBSERVING);
         } else {
@@ -262,6 +270,7 @@ final class Roles implements PhaseContext {
         reason = "this server stops";
         nextLeader.expectNobody();
         phase.close();
+        outgoingCopies.close();
         phase = new Stopped(shutdown);
         if (role != Role.LOOKING) {
             role = Role.LOOKING;

@@ -77,8 +77,22 @@ final class VoteFilter {
     /** Whether both servers know the id of their ensemble, and the ids differ. */
     boolean isForeign(long server) {
         long theirs = ensembles.getOrDefault(server, 0L);
-        long own = theirs == 0 ? 0 : member.replica().ensembleId();
-        return own != 0 && own != theirs;
+        return theirs != 0 && areOfDifferentEnsembles(member.replica().ensembleId(), theirs);
+    }
+
+    /** An id of 0 is not known. */
+    static boolean areOfDifferentEnsembles(long id, long other) {
+        return id != 0 && other != 0 && id != other;
+    }
+
+    /** Whether a running voter has the id of another ensemble, and none has this server's id. */
+    boolean meetsOnlyOtherEnsembles() {
+        Set<Long> withId = new TreeSet<>(ensembles.keySet());
+        withId.removeIf(sid ->
+                ensembles.get(sid) == 0
+                        || !member.roster().isVoter(sid)
+                        || member.voting().election().isAbsent(sid));
+        return !withId.isEmpty() && withId.stream().allMatch(this::isForeign);
     }
 
     private Verdict judge(long from, Notification vote) {

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,18 +32,22 @@ final class Voting {
     private final Candidacy candidacy = new Candidacy();
     private final VoteFilter filter;
     private final Attendance attendance = new Attendance();
-    private final Readmission readmission;
 
     /** The last vote of each server. */
     private final Map<Long, Notification> early = new TreeMap<>();
 
     private Election.Vote decided;
-    private long supportsUntil;
+
+    /** Since when {@link Readmission#lacksOnlyData} has been true. */
+    private long lacksOnlyDataSince = Learners.NEVER;
+
+    /** When the present support or wait of a voter without data ends. */
+    private long dueAt = Learners.NEVER;
 
     Voting(PhaseContext member) {
         this.member = member;
         filter = new VoteFilter(member);
-        readmission = new Readmission(member, attendance);
+
         election =
                 new Election(
                         member.options().sid(),
@@ -84,7 +89,25 @@ final class Voting {
         if (history.isVoting() && history.exclusion().isPresent() && !filter.hasHeardQuorum()) {
             return Optional.of(Abstention.RESTORED);
         }
-        return history.abstention();
+        return history.abstention()
+                .map(why ->
+                        why == Abstention.EMPTY
+                                        && history.lastLogged() > 0
+                                        && member.replica().hasWrites()
+                                ? Abstention.UNFINISHED_COPY
+                                : why);
+    }
+
+    /**
+     * Whether this server has a tree without writes, and meets only the data of other ensembles. A
+     * new machine that has run alone looks so.
+     */
+    boolean hasNothingToKeep() {
+        History history = member.history();
+        return filter.meetsOnlyOtherEnsembles()
+                && history.mayForget()
+                && !member.replica().hasWrites()
+                && !member.roster().quorums().containsQuorum(Set.of(member.sid()));
     }
 
     /** Whether the voters that may be alive are a quorum without these. */
@@ -127,11 +150,24 @@ final class Voting {
 
     /** See {@link Zab#onSingleServers}. */
     void singleServers(Set<Long> withData) {
-        readmission.singleServers(withData);
+        attendance.singleServers(withData);
+    }
+
+    /** See {@link Zab#giveUp}. */
+    void giveUp(Set<Long> voters) {
+        if (lacksData()) {
+            attendance.giveUp(voters);
+        }
+    }
+
+    /** Tells the other voters at once what this server will have when its files have changed. */
+    void abstain(Remains remains) {
+        election.look(
+                new Standing.Abstains(remains, member.history().currentEpoch()), member.now());
     }
 
     private boolean attends(long other) {
-        return lacksData() && member.roster().isVoter(other);
+        return lacksData() && member.roster().electorate().voters().contains(other);
     }
 
     /** Whether this server is a voter that must copy a state, or be admitted, before it votes. */
@@ -223,7 +259,8 @@ final class Voting {
             election.look(standing, member.now());
         } else {
             attendance.clear();
-            election.look(new Standing.Abstains(remains(), epoch), member.now());
+            dueAt = Learners.NEVER;
+            abstain(remains());
         }
         Map<Long, Notification> votes = new TreeMap<>(early);
         early.clear();
@@ -233,7 +270,7 @@ final class Voting {
     private Remains remains() {
         return switch (abstention().orElseThrow()) {
             case EMPTY -> new Remains.Nothing();
-            case WITHOUT_LOG -> new Remains.Snapshot(member.history().remains());
+            case WITHOUT_LOG, UNFINISHED_COPY -> new Remains.Snapshot(member.history().remains());
             case DAMAGED, RESTORED -> new Remains.Unknown();
         };
     }
@@ -266,42 +303,56 @@ final class Voting {
 
     /** The decision since the last call, or null. */
     Election.Vote takeDecision() {
-        if (isWaiting()) {
-            readmit();
-        }
         Election.Vote vote = decided;
         decided = null;
         return vote;
     }
 
-    /** The time at which {@link #takeDecision} has something to do without a new vote. */
+    /** The time at which {@link #readmit} has something to do without a new vote. */
     long nextMillis() {
-        if (!isWaiting()) {
-            return Learners.NEVER;
-        }
-        return election.support().isPresent() ? supportsUntil : readmission.nextMillis();
+        return isWaiting() ? dueAt : Learners.NEVER;
     }
 
     private boolean isWaiting() {
         return lacksData() && election.isElecting() && member.history().isSettled();
     }
 
-    private void readmit() {
+    /** Takes the next step of a voter without data. May end the calling phase. */
+    void readmit(IncomingCopy copy) {
+        if (!isWaiting()) {
+            return;
+        }
         if (election.support().isPresent()) {
-            if (member.now() >= supportsUntil) {
+            if (member.now() >= dueAt) {
                 look();
             }
             return;
         }
-        switch (readmission.next(member.history().abstention().orElseThrow())) {
-            case Readmission.Step.Wait(SortedSet<Long> voters) -> member.effects().waitsFor(voters);
-            case Readmission.Step.Support(Election.Vote least, boolean hasAllWrites) -> {
-                if (!hasAllWrites) {
+        Readmission readmission = readmission();
+        dueAt = Learners.NEVER;
+        switch (readmission.next()) {
+            case Readmission.Step.Wait(SortedSet<Long> voters, long untilMillis) -> {
+                copy.close();
+                member.effects().waitsFor(voters);
+                if (untilMillis != Learners.NEVER) {
+                    dueAt = lacksOnlyDataSince + untilMillis;
+                }
+            }
+            case Readmission.Step.Copy(SortedSet<Long> voters, long source) -> {
+                copy.ask(source);
+                member.effects().waitsFor(voters);
+            }
+            case Readmission.Step.Support(Election.Vote least, Readmission.Proof proof) -> {
+                copy.close();
+                if (proof == Readmission.Proof.NONE) {
                     member.effects().copiesBestData(least.leader());
                 }
                 member.effects().waitsFor(new TreeSet<>());
-                supportsUntil = member.now() + SUPPORT_MILLIS;
-                election.look(new Standing.Supports(least, remains(), hasAllWrites), member.now());
+                dueAt = member.now() + SUPPORT_MILLIS;
+                election.look(
+                        new Standing.Supports(
+                                least, remains(), proof == Readmission.Proof.PROMISES),
+                        member.now());
             }
             case Readmission.Step.Vote(String why) -> {
                 member.history().admit();
@@ -310,14 +361,33 @@ final class Voting {
         }
     }
 
+    private Readmission readmission() {
+        History history = member.history();
+        var own =
+                new Readmission.Own(
+                        member.sid(),
+                        abstention().orElseThrow(),
+                        remains(),
+                        history.currentEpoch(),
+                        member.replica().ensembleId(),
+                        history.autocreate());
+        long since = Math.min(lacksOnlyDataSince, member.now());
+        var readmission =
+                new Readmission(own, member.roster().now(), attendance, member.now() - since);
+        lacksOnlyDataSince = readmission.lacksOnlyData() ? since : Learners.NEVER;
+        return readmission;
+    }
+
     /** Passes on what the election asks for. */
     private final class Ballot implements Election.Effects {
         @Override
         public void send(long to, Notification notification) {
-            Notification own =
-                    member.history().isVoting()
-                            ? notification.withEnsembleId(member.replica().ensembleId())
-                            : notification;
+            Notification own = notification.withEnsembleId(member.replica().ensembleId());
+            OptionalLong offer =
+                    election.isElecting() ? member.outgoingCopies().offer() : OptionalLong.empty();
+            if (offer.isPresent()) {
+                own = own.withOffer(offer.getAsLong());
+            }
             boolean fast = member.failover().isEnabled();
             member.effects().vote(to, fast ? own.withFastFailover() : own);
         }

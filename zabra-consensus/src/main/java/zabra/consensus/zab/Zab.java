@@ -76,12 +76,16 @@ public final class Zab implements Consensus {
         roles.phase().time();
         nextLeader.time();
         closingLinks.time();
+        roles.outgoingCopies().time();
     }
 
     /** The latest time at which {@link #time} must be called. */
     public long nextMillis() {
         long next = Math.min(roles.phase().nextMillis(), nextLeader.nextMillis());
-        next = Math.min(next, Math.min(closingLinks.nextMillis(), roles.voting().nextMillis()));
+        next =
+                Math.min(
+                        next,
+                        Math.min(closingLinks.nextMillis(), roles.outgoingCopies().nextMillis()));
         long earliest = pace.patientUntil();
         if (roles.failover().isEnabled()) {
             // Timeouts wait after a pause, but heartbeats must not.
@@ -139,6 +143,15 @@ public final class Zab implements Consensus {
         roles.takeDecision();
     }
 
+    /**
+     * An operator gives up these absent voters. A voter without data then acts as if they ran with
+     * empty disks, whatever {@code db.autocreate} says. A voter that sends a vote counts again.
+     */
+    public void giveUp(Set<Long> voters) {
+        roles.voting().giveUp(voters);
+        roles.takeDecision();
+    }
+
     // ---- quorum port
 
     /** A server connected to this server's quorum port. */
@@ -188,6 +201,7 @@ public final class Zab implements Consensus {
      * silence, not to the whole transfer. Call this a few times in a tick, at most.
      */
     public void onProgress(Link link) {
+        roles.outgoingCopies().progress(link);
         roles.phase().progress(link);
     }
 
@@ -201,6 +215,7 @@ public final class Zab implements Consensus {
     /** A link broke, was closed by the other side, or brought invalid bytes. */
     public void onClosed(Link link) {
         closingLinks.closed(link);
+        roles.outgoingCopies().closed(link);
         nextLeader.closed(link);
         roles.phase().closed(link);
     }
@@ -235,6 +250,11 @@ public final class Zab implements Consensus {
 
     public void onSnapshotInstalled(long zxid) {
         history.installed(zxid);
+        roles.phase().stored(true);
+    }
+
+    public void onForgotten() {
+        history.forgotten();
         roles.phase().stored(true);
     }
 

@@ -7,7 +7,8 @@ import zabra.protocol.quorum.Exclusion;
 /**
  * What a member has on its disk when it starts.
  *
- * @param lastLogged the last transaction in log and snapshots; -1 if there is an abstention
+ * @param lastLogged the last transaction in log and snapshots; -1 if there is an abstention, unless
+ *     the server has an unfinished copy
  * @param applied the last transaction in its tree: {@code lastLogged}, or 0 for -1
  * @param acceptedEpoch as in the file
  * @param currentEpoch as in the file

@@ -9,6 +9,7 @@ public final class FixedAnswers implements ReplicaQuestions {
     boolean fits = true;
     boolean unloaded;
     boolean treeDiffers;
+    boolean hasWrites = true;
     long ensembleId;
     Comparison comparison = Comparison.UNKNOWN;
 
@@ -20,6 +21,11 @@ public final class FixedAnswers implements ReplicaQuestions {
     @Override
     public long ensembleId() {
         return ensembleId;
+    }
+
+    @Override
+    public boolean hasWrites() {
+        return hasWrites;
     }
 
     @Override

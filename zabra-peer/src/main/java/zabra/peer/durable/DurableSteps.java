@@ -97,6 +97,13 @@ public final class DurableSteps {
                 yield new StepResult(true, reload(zxid));
             }
             case DurableStep.Admit _ -> admit();
+            case DurableStep.Forget(long acceptedEpoch) -> {
+                DataTree empty = emptyTree.get();
+                snapshots.expectCopy();
+                install(0, empty, true, true);
+                epochs.lower(acceptedEpoch);
+                yield new StepResult(true, empty);
+            }
         };
     }
 

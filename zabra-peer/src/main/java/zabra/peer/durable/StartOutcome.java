@@ -15,7 +15,7 @@ public sealed interface StartOutcome {
 
         DataTree tree();
 
-        /** The last zxid is -1 if the server abstains. */
+        /** The last zxid is -1 if the server abstains, and has no unfinished copy. */
         Recovery.Recovered recovered();
 
         /** Empty for a single server. */
@@ -42,22 +42,18 @@ public sealed interface StartOutcome {
             implements Starts {}
 
     /**
-     * The member has an empty tree, and does not vote until it has copied the state of a leader.
+     * The member has an empty tree or an unfinished copy, and does not vote until it has copied the
+     * state of a leader.
      *
      * @param problem what is wrong with its files; empty if the member has no data
      */
     record Abstains(
             DataTree tree,
+            Recovery.Recovered recovered,
             Optional<Member> member,
             boolean droppedCopy,
             Optional<StorageException> problem)
-            implements Starts {
-
-        @Override
-        public Recovery.Recovered recovered() {
-            return Repair.NO_DATA;
-        }
-    }
+            implements Starts {}
 
     /** The server must end. */
     record Refuses(StorageException problem) implements StartOutcome {}

@@ -22,6 +22,7 @@ import zabra.storage.StorageException;
 import zabra.storage.TrialDisk;
 import zabra.storage.UnfinishedCopy;
 import zabra.tree.DataTree;
+import zabra.tree.Writes;
 
 /**
  * The steps from a server's files to its first vote. A server runs them on its disks, and the
@@ -117,6 +118,21 @@ public final class Startup {
         if (droppedCopy) {
             dropCopy();
         }
+        return load();
+    }
+
+    /** An unfinished copy may be the last copy of its writes. Empty if the start must drop it. */
+    private Optional<Found> keptCopy() throws IOException {
+        try {
+            return UnfinishedCopy.isKept(snapshots)
+                    ? Optional.of(load()).filter(found -> found.tree.lastWrite() != Writes.NONE)
+                    : Optional.empty();
+        } catch (StorageException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private Found load() throws IOException {
         DataTree tree = host.emptyTree();
         // Each digest of a log with holes is wrong until the cleared value is overwritten.
         boolean hasHoles = ClearedValues.exist(logs);
@@ -204,6 +220,10 @@ public final class Startup {
 
     private StartOutcome startMember(StartOptions.Member own) throws IOException {
         Membership current = RecoveredMembership.inForce(files.memberships, own.configured());
+        Optional<Found> copy = keptCopy();
+        if (copy.isPresent()) {
+            return abstainWith(copy.get(), current);
+        }
         Found found;
         try {
             found = recover();
@@ -237,7 +257,26 @@ public final class Startup {
         DataTree tree = host.emptyTree();
         openRoom(tree);
         return new StartOutcome.Abstains(
-                tree, member(current, -1, tree, Optional.of(why)), droppedCopy, problem);
+                tree,
+                Repair.NO_DATA,
+                member(current, -1, tree, Optional.of(why)),
+                droppedCopy,
+                problem);
+    }
+
+    private StartOutcome abstainWith(Found copy, Membership current) throws IOException {
+        files.snapshots().expectCopy();
+        prepareLog(copy);
+        return new StartOutcome.Abstains(
+                copy.tree,
+                copy.recovered,
+                member(
+                        current,
+                        copy.recovered.lastZxid(),
+                        copy.tree,
+                        Optional.of(Abstention.EMPTY)),
+                false,
+                Optional.empty());
     }
 
     /** Logs must never exist without a snapshot. */

@@ -308,6 +308,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         return switch (first) {
             case QuorumMessage.FollowerInfo(_, LearnerInfo info) -> Optional.of(info);
             case QuorumMessage.ObserverInfo(_, LearnerInfo info) -> Optional.of(info);
+            case QuorumMessage.CopyRequest(LearnerInfo info) -> Optional.of(info);
             default -> Optional.empty();
         };
     }

@@ -6,6 +6,7 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.PastDigest;
 import zabra.protocol.txn.Txn;
 import zabra.tree.EnsembleId;
+import zabra.tree.Writes;
 import zabra.tree.prepare.DigestForecast;
 
 /** Answers the questions of consensus. It only reads. Replica thread only. */
@@ -18,6 +19,12 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
     @Override
     public long ensembleId() {
         return EnsembleId.of(parts.tree());
+    }
+
+    @Override
+    public boolean hasWrites() {
+        return parts.tree().lastWrite() != Writes.NONE
+                || parts.applier().loggedWrites().last() != Writes.NONE;
     }
 
     @Override

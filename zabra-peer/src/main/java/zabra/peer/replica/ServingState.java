@@ -70,7 +70,7 @@ final class ServingState {
         boolean alone = ensemble == null;
         mode = alone ? ServingMode.PRIMARY : ServingMode.IDLE;
         readOnlyAllowed = !alone && ensemble.clients().readOnly();
-        awaitsCopy = !alone && ensemble.state().lastLogged() < 0;
+        awaitsCopy = !alone && ensemble.state().abstention().isPresent();
         electionMillis = Math.max(ELECTION_MILLIS_MIN, tickMillis);
         long syncMillis = alone ? 0 : ensemble.options().timing().syncMillis();
         holdMillisMax =
@@ -240,6 +240,12 @@ final class ServingState {
         if (readOnlyAllowed && !awaitsCopy) {
             readOnlyAtMillis = nowMillis + electionMillis;
         }
+    }
+
+    /** This server has dropped its data. */
+    void awaitCopy() {
+        awaitsCopy = true;
+        readOnlyAtMillis = NEVER;
     }
 
     /** This server may vote with the data that it has. */

@@ -141,6 +141,11 @@ public final class ZabAdapter implements EnsembleEffects {
         replica.execute(() -> zab.onSingleServers(withData));
     }
 
+    /** See {@link Zab#giveUp}. Any thread. */
+    public void giveUp(Set<Long> voters) {
+        replica.execute(() -> zab.giveUp(voters));
+    }
+
     /** See {@link Zab#setPreference}. Any thread. */
     public void setPreference(LeaderPreference preference) {
         replica.execute(() -> zab.setPreference(preference));
@@ -234,6 +239,11 @@ public final class ZabAdapter implements EnsembleEffects {
                 serving.admitted();
                 zab.onAdmitted(parts.tree().lastZxid());
             }
+            case DurableStep.Forget _ -> {
+                transfer.replaceTree(outcome.reloaded());
+                serving.awaitCopy();
+                zab.onForgotten();
+            }
             case DurableStep.Belongs _ -> {
                 // Nothing waits for it.
             }
@@ -286,6 +296,12 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void admit() {
         journal.perform(new DurableStep.Admit());
+    }
+
+    @Override
+    public void forget(long acceptedEpoch) {
+        transfer.expectTree();
+        journal.perform(new DurableStep.Forget(acceptedEpoch));
     }
 
     @Override

@@ -30,6 +30,7 @@ import zabra.protocol.MarshallingException;
  *    long ZABRAEMP          only from a server without data of its own; m is -1 in the same way
  *    long ZABRAENS, long id only if the sender's data has an id; m is -1 in the same way
  *    long ZABRASNP, long zxid only from a server without its log; m is -1 in the same way
+ *    long ZABRACPY, long zxid only from a server that offers its tree; m is -1 in the same way
  * </pre>
  *
  * @param state what the sender does
@@ -70,6 +71,9 @@ public record Notification(
     /** The zxid of a snapshot follows this mark. */
     private static final long SNAPSHOT_MARK = 0x5a41_4252_4153_4e50L;
 
+    /** The zxid of an offered tree follows this mark. */
+    private static final long OFFER_MARK = 0x5a41_4252_4143_5059L;
+
     private static final int LENGTH_28 = 28;
     private static final int LENGTH_40 = 40;
 
@@ -95,9 +99,11 @@ public record Notification(
      * @param ensembleId the id in the sender's data; 0 for none
      * @param snapshotZxid the newest snapshot of a sender that has lost its log; otherwise {@link
      *     #NO_SNAPSHOT}
+     * @param offeredZxid the end of the tree that the sender would give for a {@link
+     *     QuorumMessage.CopyRequest}; otherwise {@link #NO_SNAPSHOT}
      */
-    public record Data(long ensembleId, long snapshotZxid) {
-        static final Data UNKNOWN = new Data(0, NO_SNAPSHOT);
+    public record Data(long ensembleId, long snapshotZxid, long offeredZxid) {
+        static final Data UNKNOWN = new Data(0, NO_SNAPSHOT, NO_SNAPSHOT);
     }
 
     public Notification {
@@ -146,20 +152,18 @@ public record Notification(
     }
 
     public Notification withEnsembleId(long id) {
-        return new Notification(
-                state,
-                leader,
-                zxid,
-                electionEpoch,
-                peerEpoch,
-                version,
-                config,
-                proposed,
-                marks,
-                new Data(id, snapshotZxid()));
+        return with(new Data(id, snapshotZxid(), offeredZxid()));
     }
 
     public Notification withSnapshot(long snapshot) {
+        return with(new Data(ensembleId(), snapshot, offeredZxid()));
+    }
+
+    public Notification withOffer(long offered) {
+        return with(new Data(ensembleId(), snapshotZxid(), offered));
+    }
+
+    private Notification with(Data other) {
         return new Notification(
                 state,
                 leader,
@@ -170,7 +174,7 @@ public record Notification(
                 config,
                 proposed,
                 marks,
-                new Data(ensembleId(), snapshot));
+                other);
     }
 
     public Notification asQuery() {
@@ -211,6 +215,10 @@ public record Notification(
 
     public long snapshotZxid() {
         return data.snapshotZxid;
+    }
+
+    public long offeredZxid() {
+        return data.offeredZxid;
     }
 
     public boolean query() {
@@ -265,6 +273,9 @@ public record Notification(
         if (snapshotZxid() >= 0) {
             out.writeLong(SNAPSHOT_MARK).writeLong(snapshotZxid());
         }
+        if (offeredZxid() >= 0) {
+            out.writeLong(OFFER_MARK).writeLong(offeredZxid());
+        }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
             throw new IllegalStateException("notification of " + length + " bytes");
@@ -302,6 +313,7 @@ public record Notification(
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
         long id = 0;
         long snapshot = NO_SNAPSHOT;
+        long offered = NO_SNAPSHOT;
         while (version > 1 && in.remaining() >= Long.BYTES) {
             long bytes = in.readLong();
             Arrays.stream(Mark.values()).filter(each -> each.bytes == bytes).forEach(marks::add);
@@ -309,6 +321,8 @@ public record Notification(
                 id = in.readLong();
             } else if (bytes == SNAPSHOT_MARK && in.remaining() >= Long.BYTES) {
                 snapshot = in.readLong();
+            } else if (bytes == OFFER_MARK && in.remaining() >= Long.BYTES) {
+                offered = in.readLong();
             }
         }
         return new Notification(
@@ -321,7 +335,7 @@ public record Notification(
                 config,
                 proposed,
                 marks,
-                new Data(id, snapshot));
+                new Data(id, snapshot, offered));
     }
 
     private static String readConfig(JuteReader in) {

@@ -34,7 +34,8 @@ enum PacketType {
     MOVE_LEADER(0x5a08),
     MOVE_ANSWER(0x5a09),
     PROBE(0x5a0a),
-    PROBED(0x5a0b);
+    PROBED(0x5a0b),
+    COPY_REQUEST(0x5a0c);
 
     private static final PacketType[] TYPES = values();
     private static final int ZOOKEEPER_LAST = INFORM_AND_ACTIVATE.code;

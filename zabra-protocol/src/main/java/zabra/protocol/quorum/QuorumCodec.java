@@ -17,6 +17,7 @@ import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Checksum;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
+import zabra.protocol.quorum.QuorumMessage.CopyRequest;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.FollowerInfo;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
@@ -138,6 +139,7 @@ public final class QuorumCodec {
                             out, PacketType.MOVE_ANSWER, m.server(), m.verdict().code, m.detail());
             case Probe m -> writeProbe(out, PacketType.PROBE, m.round(), m.target(), "");
             case Probed m -> writeProbe(out, PacketType.PROBED, m.round(), m.target(), m.problem());
+            case CopyRequest m -> writeInfo(out, PacketType.COPY_REQUEST, 0, m.info());
             case Leaving _ -> writeEmpty(out, PacketType.LEAVING, -1);
             case Heartbeats m -> writeInt(out, PacketType.HEARTBEATS, -1, m.intervalMillis());
             case Lease m -> writeInt(out, PacketType.LEASE, -1, m.ageMillis());
@@ -362,6 +364,7 @@ public final class QuorumCodec {
                             text(data));
             case PROBE -> new Probe(zxid, need(data, type).readLong());
             case PROBED -> new Probed(zxid, need(data, type).readLong(), text(data));
+            case COPY_REQUEST -> new CopyRequest(LearnerInfo.read(data));
             case LEAVING -> new Leaving();
             case HEARTBEATS -> new Heartbeats(millis(data, type));
             case LEASE -> new Lease(millis(data, type));

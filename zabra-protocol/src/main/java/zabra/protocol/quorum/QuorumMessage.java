@@ -335,6 +335,13 @@ public sealed interface QuorumMessage {
      */
     record Leaving() implements QuorumMessage {}
 
+    /**
+     * The only message of a voter that waits without data, to a voter whose vote has {@linkplain
+     * Notification#offeredZxid offered} its tree. A {@link Snap} and the tree follow, or the link
+     * closes.
+     */
+    record CopyRequest(LearnerInfo info) implements QuorumMessage {}
+
     // Only from a leader to a learner that has offered heartbeats in its LearnerInfo.
 
     /**

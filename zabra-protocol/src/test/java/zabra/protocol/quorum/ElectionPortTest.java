@@ -201,6 +201,7 @@ class ElectionPortTest {
                 List.of(
                         plain,
                         plain.withSnapshot(0),
+                        plain.withOffer(7).withSnapshot(7).withEnsembleId(3),
                         plain.withEmpty().asQuery().withProposed("b"))) {
             Notification withId = each.withEnsembleId(-5);
             assertThat(feed(new ElectionMessageDecoder(), written(withId::write), 1))

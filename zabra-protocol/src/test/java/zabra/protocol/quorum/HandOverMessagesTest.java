@@ -31,6 +31,8 @@ final class HandOverMessagesTest {
                 new QuorumMessage.FollowerInfo(
                         7, LearnerInfo.ofZabra(1, 9, false, LeaderPreference.NORMAL)),
                 new QuorumMessage.Leaving(),
+                new QuorumMessage.CopyRequest(
+                        LearnerInfo.ofZabra(1, 9, false, LeaderPreference.NORMAL)),
                 new QuorumMessage.Heartbeats(100),
                 new QuorumMessage.Lease(7),
                 new QuorumMessage.Snap(9, new PastDigest(4, -5)),
@@ -87,7 +89,7 @@ final class HandOverMessagesTest {
 
     @Test
     void areFarFromWhatZooKeeperSends() {
-        for (int code : new int[] {0, 20, 0x5a00, 0x5a0c, -1}) {
+        for (int code : new int[] {0, 20, 0x5a00, 0x5a0d, -1}) {
             assertThat(PacketType.of(code)).isNull();
         }
         for (PacketType type : PacketType.values()) {

@@ -63,6 +63,7 @@ class LeaderPortCapturesTest {
                         "Prepared",
                         "HandOver",
                         "Leaving",
+                        "CopyRequest",
                         "Heartbeats",
                         "Lease",
                         "Checksum",

@@ -135,7 +135,11 @@ public final class ServerStorage {
     }
 
     private void announce(ZabState state, RestoreLog restores) throws IOException {
-        if (isEmpty() && !config.ensemble().orElseThrow().observer()) {
+        if (isEmpty() && state.lastLogged() > 0) {
+            LOG.info(
+                    "The data is an unfinished copy: this server does not vote until it has the"
+                            + " state of a leader, or until all voters run");
+        } else if (isEmpty() && !config.ensemble().orElseThrow().observer()) {
             LOG.info(
                     "No data: this server does not vote until it has copied the state of the"
                             + " others{}",
@@ -338,6 +342,10 @@ public final class ServerStorage {
         switch (step) {
             case DurableStep.Truncate(long zxid, _, _) when outcome.done() -> durable.set(zxid);
             case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);
+            case DurableStep.Forget _ -> {
+                durable.set(0);
+                abstention = Optional.of(Abstention.EMPTY);
+            }
             case DurableStep.Admit _ -> admitted(outcome.reloaded());
             default -> {
                 // The history is what it was.

@@ -380,6 +380,7 @@ final class ServerProcess {
         switch (step) {
             case DurableStep.Truncate(long zxid, _, _) -> checks.cutting(name, zxid);
             case DurableStep.Install(long zxid, _, _, _) -> checks.cutting(name, zxid);
+            case DurableStep.Forget _ -> checks.diskReplaced(name);
             case DurableStep.AcceptedEpoch _,
                     DurableStep.CurrentEpoch _,
                     DurableStep.Admit _,
@@ -399,6 +400,11 @@ final class ServerProcess {
                     checks.wentOnFrom(name, durable);
                 }
                 checks.admitted(name);
+            }
+            case DurableStep.Forget(long accepted) -> {
+                durable = 0;
+                machine.corruption().filesLost();
+                checks.epochs(name, accepted, 0);
             }
             case DurableStep.Reload _, DurableStep.Belongs _, DurableStep.Probe _ -> {}
             case DurableStep.AcceptedEpoch _, DurableStep.CurrentEpoch _ ->

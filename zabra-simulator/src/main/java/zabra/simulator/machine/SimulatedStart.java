@@ -78,6 +78,9 @@ final class SimulatedStart implements StartHost {
         machine.corruption().filesLost();
         ZabState state = outcome.member().orElseThrow().state();
         machine.checks().damaged(machine.name(), state.acceptedEpoch(), state.currentEpoch());
+        if (state.lastLogged() > 0) {
+            machine.checks().wentOnFrom(machine.name(), state.lastLogged());
+        }
         return outcome;
     }
 

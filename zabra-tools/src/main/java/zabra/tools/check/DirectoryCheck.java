@@ -301,6 +301,13 @@ final class DirectoryCheck {
                                             ? WAITS
                                             : "Restore a backup, or delete that file if the data is"
                                                     + " complete."));
+            case StartOutcome.Abstains abstains
+                    when abstains.recovered().lastZxid() > 0 && !isInUse() ->
+                    report.add(
+                            FindingKind.DATA_MISSING.found(
+                                    dirs.snapshotFiles().resolve("copying")
+                                            + " marks the data as an unfinished copy.",
+                                    WAITS));
             case StartOutcome.Abstains _ -> {
                 permissions();
                 report.add(FindingKind.DATA_NEW.fine(COPIES));
