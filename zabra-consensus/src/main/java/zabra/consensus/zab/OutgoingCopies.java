@@ -28,6 +28,8 @@ final class OutgoingCopies {
         boolean gives =
                 history.lastLogged() > 0
                         && history.isSettled()
+                        // After a restore, the copy's epoch could make its voter look excluded.
+                        && history.exclusion().isEmpty()
                         && !replica.isUnloaded()
                         && !replica.treeDiffers()
                         && replica.hasWrites();
