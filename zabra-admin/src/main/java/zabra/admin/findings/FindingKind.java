@@ -3,6 +3,7 @@ package zabra.admin.findings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.admin.findings.Finding.Severity;
@@ -1245,6 +1246,21 @@ public enum FindingKind {
     private static final Map<String, FindingKind> BY_ID =
             Stream.of(values()).collect(Collectors.toMap(FindingKind::id, kind -> kind));
 
+    private static final Set<FindingKind> OF_THE_SETUP =
+            Set.of(
+                    ADMINISTRATOR_NONE,
+                    BACKUP_NONE,
+                    BACKUP_OLD,
+                    BACKUP_STORE_UNKNOWN,
+                    BACKUP_UNRESTORABLE,
+                    DISK_UNGUARDED,
+                    ENSEMBLE_ZONE_UNKNOWN,
+                    JOIN_OPEN,
+                    PURGE_OFF,
+                    RECONFIG_OFF,
+                    TLS_OFF,
+                    TREE_OPEN);
+
     private final String id;
     private final Scope scope;
     private final Severity severity;
@@ -1275,6 +1291,11 @@ public enum FindingKind {
     /** Empty for a mistyped id, and for an id of a later release. */
     public static Optional<FindingKind> of(String id) {
         return Optional.ofNullable(BY_ID.get(id));
+    }
+
+    /** Whether the finding advises another setup, and no restart makes it better or worse. */
+    public static boolean isOfSetup(String id) {
+        return of(id).filter(OF_THE_SETUP::contains).isPresent();
     }
 
     /** A problem, with the declared severity and advice. */

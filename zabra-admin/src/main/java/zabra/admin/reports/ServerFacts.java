@@ -55,6 +55,7 @@ public record ServerFacts(
      * @param logWaitMillis how long the log has been waiting for its disk
      * @param ownLine the value of its own server line; empty for a standalone server
      * @param provesChanges true for each Zabra. Release 0.9.0 reads this field
+     * @param abstains empty while the server votes, and up to release 0.10.0
      */
     public record Evidence(
             Optional<Backup> backup,
@@ -64,7 +65,8 @@ public record ServerFacts(
             Optional<Long> logWaitMillis,
             String ownLine,
             Optional<Connections> connections,
-            Optional<Boolean> provesChanges) {
+            Optional<Boolean> provesChanges,
+            Optional<Abstains> abstains) {
         public static final Evidence NONE =
                 new Evidence(
                         Optional.empty(),
@@ -73,6 +75,7 @@ public record ServerFacts(
                         Optional.empty(),
                         Optional.empty(),
                         "",
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty());
     }
@@ -158,6 +161,15 @@ public record ServerFacts(
             long memoryBytes,
             Optional<Ports> ports,
             Optional<Long> time) {}
+
+    /**
+     * Why a server does not vote.
+     *
+     * @param reason completes "It does not vote, because"
+     * @param waitsFor the voters that must come first; empty while it joins a leader
+     * @param canGiveUp false if only a restore or a rescue could do without these voters
+     */
+    public record Abstains(String reason, List<Long> waitsFor, boolean canGiveUp) {}
 
     public record Setting(String key, String value) {}
 

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import zabra.admin.reports.ServerFacts;
 import zabra.protocol.WordAnswer;
@@ -35,6 +37,10 @@ public record MemberStatus(
     public static final String NO_ADDRESS = "?";
 
     private static final String ZABRA = "-zabra-";
+
+    /** Release 0.10.0 names the voters for which it waits only in its text. */
+    private static final Pattern RELEASED_WAIT =
+            Pattern.compile("It waits for servers? (\\d{1,18}(?:, \\d{1,18})*), which");
 
     /** A server's connections and received packets, at a time of our monotonic clock. */
     public record Counters(int connections, long requests, long millis) {
@@ -206,6 +212,23 @@ public record MemberStatus(
         return facts.map(known -> known.state().whyIdle())
                 .filter(why -> !why.isEmpty())
                 .map(why -> "Server " + name() + " says: " + why);
+    }
+
+    /** Empty while the server votes, and if its release does not tell. */
+    public Optional<ServerFacts.Abstains> abstains() {
+        return facts.flatMap(told -> told.evidence().abstains());
+    }
+
+    /** The voters that must come before this server votes. */
+    public List<Long> awaited() {
+        return abstains().map(ServerFacts.Abstains::waitsFor).orElseGet(this::awaitedByText);
+    }
+
+    private List<Long> awaitedByText() {
+        Matcher text = RELEASED_WAIT.matcher(facts.map(told -> told.state().whyIdle()).orElse(""));
+        return text.find()
+                ? Stream.of(text.group(1).split(", ")).map(Long::valueOf).toList()
+                : List.of();
     }
 
     public boolean hasAnswered() {

@@ -111,7 +111,7 @@ public record Assessment(
         return new Assessment(
                 worst(lines).word(),
                 title(lines),
-                leads + facts.lastWrite(),
+                judge.action().map(action -> action + " ").orElse("") + leads + facts.lastWrite(),
                 quorum.commits(),
                 quorum.failures(),
                 facts.writeAgeMillis(),

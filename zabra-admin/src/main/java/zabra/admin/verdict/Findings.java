@@ -3,6 +3,7 @@ package zabra.admin.verdict;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.survey.MemberStatus;
@@ -25,6 +26,23 @@ public final class Findings {
                     + " check reports. This finding stays until the check passes.";
 
     private Findings() {}
+
+    /** Whether a finding with this id says that servers run, and that nobody can write. */
+    public static boolean isOutage(String id) {
+        return id.equals(FindingKind.ENSEMBLE_NO_QUORUM.id())
+                || id.equals(FindingKind.ENSEMBLE_STALLED.id());
+    }
+
+    /** Whether a finding is about a choice, so that a text leaves it out during an outage. */
+    public static boolean canWait(String id, Finding.Severity severity) {
+        return severity != Finding.Severity.BLOCKER
+                && (FindingKind.isOfSetup(id)
+                        || Stream.of(
+                                        FindingKind.ENSEMBLE_FRAGILE,
+                                        FindingKind.ENSEMBLE_ZONE,
+                                        FindingKind.SYNC_OFF)
+                                .anyMatch(kind -> kind.id().equals(id)));
+    }
 
     /** For a server that is not {@link MemberStatus#isReachable}. */
     public static Finding absent(MemberStatus server) {

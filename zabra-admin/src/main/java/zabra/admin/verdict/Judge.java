@@ -52,6 +52,14 @@ public final class Judge {
         return findings;
     }
 
+    /**
+     * The sentence that says what ends the outage, such as "Start server 3." Empty without an
+     * outage, and if the answers do not show its cause.
+     */
+    public Optional<String> action() {
+        return quorum.action();
+    }
+
     /** The answers. A silent server that the leader has just heard counts as its follower. */
     public List<MemberStatus> servers() {
         return quorum.servers();

@@ -1,6 +1,9 @@
 package zabra.admin.verdict;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -69,20 +72,79 @@ record LostQuorum(Optional<Membership> members, List<MemberStatus> servers, bool
         if (!all(MemberStatus::serves).isEmpty()) {
             return FindingKind.ENSEMBLE_NO_QUORUM.found(
                     "Writes have stopped. " + silence() + "Too few servers follow a leader.",
-                    "Bring back the missing servers, and look at the network between the servers.");
+                    action().orElse("Look at the network between the servers."));
         }
         String text = "Nobody can write. " + silence();
-        if (!silence().isEmpty()
-                && members.isPresent()
-                && !isQuorum(one -> one.mode() == Mode.SEARCHING)) {
+        if (areTooFew()) {
             return FindingKind.ENSEMBLE_NO_QUORUM.found(
                     text + "The others are too few.",
-                    "Bring back the missing servers. If they are lost for good, see"
+                    action().orElse("Bring back the missing servers.")
+                            + " If too many servers are lost for good, see"
                             + " docs/recovery.md#the-quorum-is-lost-for-good");
+        }
+        if (action().isPresent() && !waits().waiting().isEmpty()) {
+            return FindingKind.ENSEMBLE_NO_QUORUM.found(
+                    text + waits().sentences(),
+                    action().get()
+                            + " If its data is lost for good, see"
+                            + " docs/recovery.md#a-server-waits-for-others");
         }
         // The command may reach servers that cannot reach each other.
         return FindingKind.ENSEMBLE_NO_QUORUM.found(
-                text + MemberStatus.whyIdle(servers).orElse("No leader with a quorum answers."));
+                text + MemberStatus.whyIdle(servers).orElse("No leader with a quorum answers."),
+                action().orElse(FindingKind.ENSEMBLE_NO_QUORUM.advice()));
+    }
+
+    private boolean areTooFew() {
+        return !silence().isEmpty()
+                && members.isPresent()
+                && !isQuorum(one -> one.mode() == Mode.SEARCHING);
+    }
+
+    private WaitingVoters waits() {
+        return new WaitingVoters(members, servers);
+    }
+
+    /** The sentence that says what ends the outage; empty if the answers do not show that. */
+    Optional<String> action() {
+        Map<String, List<MemberStatus>> byCure = new LinkedHashMap<>();
+        for (MemberStatus server : needed()) {
+            cure(server)
+                    .ifPresent(cure ->
+                            byCure.computeIfAbsent(cure, _ -> new ArrayList<>()).add(server));
+        }
+        return byCure.entrySet().stream()
+                .map(each -> each.getKey().formatted(Findings.names(each.getValue())))
+                .reduce((first, second) -> first + ", and " + second)
+                .map(text -> Findings.capitalized(text) + ".");
+    }
+
+    /** A quorum that answers, and waits for nobody, has another problem than a silent voter. */
+    private List<MemberStatus> needed() {
+        Set<Long> awaited = waits().awaited();
+        boolean hasOtherCause =
+                all(MemberStatus::serves).isEmpty()
+                        && !areTooFew()
+                        && MemberStatus.whyIdle(servers).isPresent();
+        return all(one ->
+                awaited.contains(one.sid())
+                        || (!hasOtherCause
+                                && isSilent(one)
+                                && members.map(known -> known.isVoter(one.sid())).orElse(true)));
+    }
+
+    /** An order with a place for the names of servers; empty if this server seems sound. */
+    private Optional<String> cure(MemberStatus server) {
+        if (server.hasAnswered()) {
+            return Optional.of("restart %s with the server.N lines of the waiting voters")
+                    .filter(_ -> waits().hasOtherLines(server));
+        }
+        return Optional.of(
+                switch (server.obstacle()) {
+                    case PORT_CLOSED -> "start %s";
+                    case SILENCE -> "wake or restart %s, which may be frozen";
+                    default -> "start or reconnect %s";
+                });
     }
 
     /** A sentence and a space; empty if all servers answer. */

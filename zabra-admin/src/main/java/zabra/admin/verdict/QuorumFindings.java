@@ -156,14 +156,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
 
     /** Empty unless so many disks stand still that no write commits. */
     private Optional<Finding> stall() {
-        List<MemberStatus> stalled =
-                servers.stream()
-                        .filter(server ->
-                                server.facts()
-                                                .flatMap(facts -> facts.evidence().logWaitMillis())
-                                                .orElse(0L)
-                                        >= STALL_MILLIS)
-                        .toList();
+        List<MemberStatus> stalled = stalled();
         Set<Long> left =
                 new TreeSet<>(status().map(EnsembleStatus::servingVoters).orElse(Set.of()));
         stalled.forEach(server -> left.remove(server.sid()));
@@ -177,6 +170,34 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
                                 "Writes stand still, because the log waits for the disk on "
                                         + Findings.names(stalled)
                                         + "."));
+    }
+
+    private List<MemberStatus> stalled() {
+        return servers.stream()
+                .filter(server ->
+                        server.facts().flatMap(facts -> facts.evidence().logWaitMillis()).orElse(0L)
+                                >= STALL_MILLIS)
+                .toList();
+    }
+
+    private LostQuorum lostQuorum() {
+        return new LostQuorum(members, servers, hasJustCommitted());
+    }
+
+    /** See {@link Judge#action}. */
+    Optional<String> action() {
+        if (hasQuorum()) {
+            return stall().map(_ ->
+                    "Look at the disk of dataLogDir on " + Findings.names(stalled()) + ".");
+        }
+        // If no server answers, only closed ports show that the fault is not on this machine.
+        boolean areStopped =
+                servers.stream()
+                        .allMatch(one -> one.obstacle() == MemberStatus.Obstacle.PORT_CLOSED);
+        return lostQuorum()
+                .finding()
+                .filter(found -> areStopped || found.is(FindingKind.ENSEMBLE_NO_QUORUM))
+                .flatMap(_ -> lostQuorum().action());
     }
 
     private List<MemberStatus> in(Mode mode) {
@@ -235,7 +256,7 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         if (hasQuorum()) {
             found.addAll(tolerance(status().orElseThrow()));
         } else {
-            new LostQuorum(members, servers, hasJustCommitted()).finding().ifPresent(found::add);
+            lostQuorum().finding().ifPresent(found::add);
         }
         for (MemberStatus server : servers) {
             of(server).ifPresent(one -> found.add(Findings.about(List.of(server), one)));

@@ -35,6 +35,8 @@ final class AssessmentTest {
         String zone;
         String build = "3.9.5-zabra-1a2b3c4";
         String whyIdle = "";
+        Optional<ServerFacts.Abstains> abstains = Optional.empty();
+        MemberStatus.Obstacle obstacle = MemberStatus.Obstacle.UNREACHABLE;
         String tickTime = "2000";
         long zxid = 0x100020000L;
         long memoryBytes = 100 << 20;
@@ -92,7 +94,7 @@ final class AssessmentTest {
         if (one.unseen.isPresent()) {
             return one.late
                     ? MemberStatus.late(sid, "h" + sid)
-                    : MemberStatus.of(sid, "h" + sid, one.unseen.get(), "");
+                    : MemberStatus.of(sid, "h" + sid, one.unseen.get(), "").with(one.obstacle);
         }
         ServerFacts facts =
                 new ServerFacts(
@@ -120,7 +122,8 @@ final class AssessmentTest {
                                 one.logWaitMillis,
                                 "h:1:2",
                                 one.connections,
-                                Optional.of(true)),
+                                Optional.of(true),
+                                one.abstains),
                         List.of(OwnFinding.of(one.own)),
                         one.complete,
                         one.accepted);
@@ -355,6 +358,65 @@ final class AssessmentTest {
         server(2).whyIdle = "the certificate was refused.";
         assertThat(firstText())
                 .isEqualTo("Nobody can write. Server 2 says: the certificate was refused.");
+    }
+
+    /** Server 2 has lost its disk, and server 3 is away. */
+    private void secondWaitsForThird(MemberStatus.Obstacle obstacle) {
+        all(one -> one.role = "looking");
+        all(one -> one.whyIdle = "it has no leader.");
+        server(2).abstains =
+                Optional.of(new ServerFacts.Abstains("it has no data", List.of(3L), true));
+        server(3).unseen = Optional.of(Mode.SILENT);
+        server(3).obstacle = obstacle;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PORT_CLOSED, Start server 3.",
+        "SILENCE, 'Wake or restart server 3, which may be frozen.'",
+        "UNREACHABLE, Start or reconnect server 3."
+    })
+    void anOutageBeginsWithTheActionThatEndsIt(MemberStatus.Obstacle obstacle, String action) {
+        secondWaitsForThird(obstacle);
+        assertThat(assess().summary()).startsWith(action);
+        assertThat(assess().findings().getFirst().remedy()).startsWith(action);
+        assertThat(firstText()).contains("Server 2 lacks data, and waits for server 3");
+    }
+
+    @Test
+    void theReleasedTextOfAWaitGivesTheSameAction() {
+        secondWaitsForThird(MemberStatus.Obstacle.PORT_CLOSED);
+        server(2).abstains = Optional.empty();
+        // Two voters are a quorum, so the third is not known to end this outage.
+        assertThat(assess().summary()).startsWith("The last write");
+        server(2).whyIdle =
+                "It waits for server 3, which may have writes that the other voters lack.";
+        assertThat(assess().summary()).startsWith("Start server 3.");
+    }
+
+    @Test
+    void anAwaitedServerThatRunsAloneNeedsARestart() {
+        secondWaitsForThird(MemberStatus.Obstacle.NONE);
+        server(3).unseen = Optional.of(Mode.ELSEWHERE);
+        assertThat(assess().summary()).startsWith("Restart server 3 with the server.N lines");
+    }
+
+    @Test
+    void theActionLeavesOutObservers() {
+        ensemble(5, "");
+        lines = lines.replace("h5:1:2", "h5:1:2:observer");
+        all(one -> one.unseen = Optional.of(Mode.SILENT));
+        all(one -> one.obstacle = MemberStatus.Obstacle.PORT_CLOSED);
+        assertThat(assess().summary()).startsWith("Start servers 1, 2, 3 and 4.");
+        server(4).obstacle = MemberStatus.Obstacle.SILENCE;
+        // The fault may be on this machine.
+        assertThat(assess().summary()).startsWith("The time of the last write");
+        server(1).unseen = Optional.empty();
+        server(1).role = "looking";
+        assertThat(assess().summary())
+                .startsWith(
+                        "Start servers 2 and 3, and wake or restart server 4, which may be"
+                                + " frozen.");
     }
 
     @Test

@@ -1,12 +1,14 @@
 package zabra.network.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.network.quorum.TestEnsemble.vote;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import zabra.consensus.quorum.Member;
 import zabra.network.quorum.RecordingInbox.Reachable;
+import zabra.network.quorum.RecordingInbox.Vote;
 import zabra.network.quorum.TestEnsemble.Server;
 import zabra.peer.ensemble.Contact;
 
@@ -41,14 +43,22 @@ class ContactsTest {
         assertThat(three.network().contacts())
                 .containsExactly(
                         new Contact(1, one, false, "connection refused"),
-                        new Contact(2, address(2), true, ""),
+                        new Contact(
+                                2,
+                                address(2),
+                                false,
+                                "it accepts connections, but does not answer: it may be frozen"),
                         new Contact(
                                 4, "unknown:3888", false, "host name unknown cannot be resolved"));
 
         assertThat(two.inbox().next(Reachable.class)).isEqualTo(new Reachable(3, true));
+        two.vote(3, vote(7));
+        three.inbox().next(Vote.class);
+        assertThat(three.network().contacts().get(1))
+                .isEqualTo(new Contact(2, address(2), true, ""));
         ensemble.stop(2);
         assertThat(three.inbox().next(Reachable.class)).isEqualTo(new Reachable(2, false));
-        assertThat(three.network().contacts().get(1).connected()).isFalse();
+        assertThat(three.network().contacts().get(1).answers()).isFalse();
         assertThat(three.network().contacts().get(1).problem()).isNotEmpty();
     }
 

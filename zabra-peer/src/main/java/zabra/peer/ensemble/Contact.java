@@ -5,8 +5,8 @@ package zabra.peer.ensemble;
  *
  * @param sid the other member
  * @param address its election address in the configuration; several are separated by {@code |}
- * @param connected whether a connection is open
- * @param problem why none is open, such as "connection refused"; empty while one is open, and
- *     before the first attempt
+ * @param answers whether a connection is open, and a vote has come on that connection
+ * @param problem why the member does not answer, such as "connection refused"; empty while it
+ *     answers, and before the first attempt
  */
-public record Contact(long sid, String address, boolean connected, String problem) {}
+public record Contact(long sid, String address, boolean answers, String problem) {}

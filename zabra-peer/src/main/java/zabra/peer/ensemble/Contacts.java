@@ -12,8 +12,13 @@ import zabra.consensus.quorum.Membership;
 public final class Contacts {
     private final Map<Long, String> problems = new ConcurrentHashMap<>();
 
-    /** There is a connection to server {@code sid}. */
+    /** There is a new connection to server {@code sid}. A frozen server accepts it, too. */
     public void connected(long sid) {
+        problems.put(sid, "it accepts connections, but does not answer: it may be frozen");
+    }
+
+    /** A vote of server {@code sid} has come on the open connection. */
+    public void answered(long sid) {
         problems.put(sid, "");
     }
 

@@ -225,6 +225,7 @@ final class ElectionPort {
     }
 
     void vote(long from, String host, Notification notification) {
+        contacts.answered(from);
         claims.voted(from, host, notification);
         if (connections.gate().takesVote(from, notification)) {
             connections.inbox().vote(from, notification);

@@ -8,12 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import zabra.admin.findings.Finding;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
+import zabra.admin.verdict.Findings;
 import zabra.json.JsonObject;
 
 /** Collects findings in order, and prints them as text or JSON. Not thread-safe. */
@@ -26,6 +28,9 @@ public final class CheckReport {
     private final String subject;
     private final Set<String> accepted;
     private boolean quiet;
+
+    /** The first line of the text while nobody can write. */
+    private Optional<String> outage = Optional.empty();
 
     CheckReport() {
         this(Set.of());
@@ -103,7 +108,15 @@ public final class CheckReport {
         quiet = true;
     }
 
+    /** The text begins with the action, and leaves out choices. Call it on the whole report. */
+    void beginWithOutage(Optional<String> action) {
+        outage = Optional.of("Nobody can write." + action.map(text -> " " + text).orElse(""));
+    }
+
     private boolean isPrinted(Finding finding) {
+        if (outage.isPresent() && Findings.canWait(finding.id(), finding.severity())) {
+            return false;
+        }
         if (quiet) {
             return finding.severity() != Severity.OK && !isOfMigration(finding);
         }
@@ -125,6 +138,7 @@ public final class CheckReport {
     void addAll(CheckReport others) {
         all.addAll(others.all);
         notes.addAll(others.notes);
+        outage = others.outage;
     }
 
     /** Whether no finding is blocking or unknown. */
@@ -156,6 +170,7 @@ public final class CheckReport {
 
     /** Prints the findings under a heading for each file, directory or server. */
     public void print(PrintWriter out) {
+        outage.ifPresent(out::println);
         String about = "";
         for (Finding finding : printed()) {
             if (!finding.about().equals(about)) {

@@ -84,9 +84,12 @@ final class EnsembleCheck {
         size = 0;
 
         Judge judge = Judge.of(members.members(), members.servers());
+        Optional<Finding> outage =
+                judge.findings().stream().filter(one -> Findings.isOutage(one.id())).findFirst();
+        outage.ifPresent(_ -> found.beginWithOutage(judge.action()));
         servers.forEach(probe -> describe(probe, judge));
         if (servingServers().isEmpty()) {
-            reportNoneServing();
+            reportNoneServing(outage);
             configured.ifPresent(this::weakPoints);
         } else {
             inspect(servingServers(), judge);
@@ -258,10 +261,14 @@ final class EnsembleCheck {
         }
     }
 
-    private void reportNoneServing() {
+    /**
+     * @param outage empty unless a server answers, and shows that nobody can write
+     */
+    private void reportNoneServing(Optional<Finding> outage) {
         boolean standalone =
                 configured.isEmpty() && servers.stream().allMatch(one -> one.target().isOwn());
         String text = "No server says that it serves clients.";
+        Optional<String> advice = outage.map(Finding::remedy);
         if (isStopped()) {
             report.add(
                     FindingKind.ENSEMBLE_DOWN
@@ -274,12 +281,15 @@ final class EnsembleCheck {
                     FindingKind.ENSEMBLE_DOWN
                             .found(
                                     text,
-                                    "If you have stopped them all, use --offline. If they need"
-                                            + " another certificate, use --tls or CLIENT_JVMFLAGS.")
+                                    advice.orElse(
+                                            "If you have stopped them all, use --offline. If they"
+                                                    + " need another certificate, use --tls or"
+                                                    + " CLIENT_JVMFLAGS."))
                             .as(Severity.UNKNOWN));
         } else if (!standalone) {
             report.add(
-                    FindingKind.ENSEMBLE_DOWN.found(text, "Find out why before you replace any."));
+                    FindingKind.ENSEMBLE_DOWN.found(
+                            text, advice.orElse("Find out why before you replace any.")));
         }
     }
 

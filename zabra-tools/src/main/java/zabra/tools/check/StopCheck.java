@@ -29,22 +29,6 @@ record StopCheck(
         Function<Finding, Optional<Finding>> shown,
         CheckReport report) {
 
-    /** These findings advise another setup, and no restart makes them better or worse. */
-    private static final Set<FindingKind> OF_THE_SETUP =
-            Set.of(
-                    FindingKind.ADMINISTRATOR_NONE,
-                    FindingKind.BACKUP_NONE,
-                    FindingKind.BACKUP_OLD,
-                    FindingKind.BACKUP_STORE_UNKNOWN,
-                    FindingKind.BACKUP_UNRESTORABLE,
-                    FindingKind.DISK_UNGUARDED,
-                    FindingKind.ENSEMBLE_ZONE_UNKNOWN,
-                    FindingKind.JOIN_OPEN,
-                    FindingKind.PURGE_OFF,
-                    FindingKind.RECONFIG_OFF,
-                    FindingKind.TLS_OFF,
-                    FindingKind.TREE_OPEN);
-
     /** Other parts of the check report these facts, with more details. */
     private static final Set<FindingKind> REPORTED_ELSEWHERE =
             Set.of(
@@ -112,7 +96,7 @@ record StopCheck(
     private static boolean isShown(Finding found) {
         return found.severity() != Severity.OK
                 && found.stop() != StopRule.ENDANGERS
-                && OF_THE_SETUP.stream().noneMatch(found::is)
+                && !FindingKind.isOfSetup(found.id())
                 && REPORTED_ELSEWHERE.stream().noneMatch(found::is);
     }
 

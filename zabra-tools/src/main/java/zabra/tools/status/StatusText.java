@@ -5,6 +5,7 @@ import java.util.List;
 import zabra.admin.findings.Finding.Severity;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.verdict.Assessment;
+import zabra.admin.verdict.Findings;
 import zabra.admin.verdict.StopVerdict;
 import zabra.protocol.Printable;
 import zabra.tools.text.Table;
@@ -17,8 +18,13 @@ public final class StatusText {
         List<String> lines = new ArrayList<>();
         lines.add(assessment.title() + ". " + assessment.summary());
         lines.add("");
+        boolean outage =
+                assessment.findings().stream().anyMatch(line -> Findings.isOutage(line.id()));
         for (Assessment.Line finding : assessment.findings()) {
             Severity severity = Severity.of(finding.severity());
+            if (outage && Findings.canWait(finding.id(), severity)) {
+                continue;
+            }
             String about = finding.about().isEmpty() ? "" : finding.about() + ": ";
             String id = severity == Severity.OK ? "" : " [" + finding.id() + "]";
             lines.add(

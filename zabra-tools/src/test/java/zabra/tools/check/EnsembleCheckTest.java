@@ -150,7 +150,8 @@ class EnsembleCheckTest {
                                 Optional.of(0L),
                                 "",
                                 Optional.of(ServerFacts.Connections.of(Map.of(), 1000, 60)),
-                                Optional.of(true)),
+                                Optional.of(true),
+                                Optional.empty()),
                         List.of(),
                         true,
                         List.of());

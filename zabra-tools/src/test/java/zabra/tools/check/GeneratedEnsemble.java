@@ -194,7 +194,8 @@ final class GeneratedEnsemble {
                                         Map.of(InetAddress.getLoopbackAddress(), connections),
                                         1000,
                                         60)),
-                        Optional.of(true)),
+                        Optional.of(true),
+                        Optional.empty()),
                 List.of(ServerFacts.OwnFinding.of(own.found("Planted."))),
                 true,
                 List.of());

@@ -202,7 +202,8 @@ final class MissingEvidenceTest {
                         old.logWaitMillis(),
                         old.ownLine(),
                         old.connections(),
-                        old.provesChanges()),
+                        old.provesChanges(),
+                        Optional.empty()),
                 findings,
                 complete,
                 facts.accepted());

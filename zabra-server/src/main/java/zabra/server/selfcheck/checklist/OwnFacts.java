@@ -188,7 +188,8 @@ public final class OwnFacts {
                         Optional.of(logWaitMillis()),
                         config.get().ensemble().map(own -> own.self().toString()).orElse(""),
                         Optional.of(open),
-                        Optional.of(true)),
+                        Optional.of(true),
+                        events.abstains()),
                 found.stream().map(OwnFinding::of).toList(),
                 seen.isPresent() && ofTree.isPresent(),
                 config.get().monitor().accepted().stream()
@@ -216,7 +217,7 @@ public final class OwnFacts {
         } else if (!peer.lease().allows(SESSION_MILLIS, clock.monotonicMillis())) {
             // A server that is cut off keeps its role until syncLimit.
             role = "looking";
-            whyIdle = "no quorum confirms its leader. Look at the network between the servers.";
+            whyIdle = events.whyUnconfirmed();
         }
         return new ServerFacts.State(
                 role,

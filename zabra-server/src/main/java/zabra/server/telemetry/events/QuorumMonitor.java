@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import zabra.admin.reports.ServerFacts;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Census;
@@ -48,7 +49,7 @@ public final class QuorumMonitor {
     private volatile String lookingBecause = "";
     private volatile Optional<Abstention> abstention = Optional.empty();
 
-    /** The absent voters that this server waits for, because it has no data. */
+    /** The voters that this server waits for, because it has no data. */
     private volatile List<Long> awaited = List.of();
 
     /** Replica thread only. */
@@ -168,8 +169,8 @@ public final class QuorumMonitor {
                 text.append(
                         about(
                                 other,
-                                other.connected()
-                                        ? "it answers, but does not follow"
+                                other.answers()
+                                        ? "it is connected, but does not follow"
                                         : other.problem()));
             }
         }
@@ -198,7 +199,7 @@ public final class QuorumMonitor {
             if (!membership.isVoter(other.sid())) {
                 continue;
             }
-            if (other.connected()) {
+            if (other.answers()) {
                 answering.add(other.sid());
                 if (foreign.contains(other.sid())) {
                     missing.add(about(other, FOREIGN));
@@ -221,7 +222,7 @@ public final class QuorumMonitor {
                 + " of "
                 + membership.voters().size()
                 + " voters answer."
-                + (quorum ? state() : "")
+                + (quorum && awaited().isEmpty() ? state() : "")
                 + abstention.map(this::describe).orElse("")
                 + String.join("", missing)
                 + (!quorum && membership.hasSameMembers(membersAtStart)
@@ -229,9 +230,42 @@ public final class QuorumMonitor {
                         : "");
     }
 
+    /** Why no quorum confirms the leader, while this member still has its role. */
+    String whyUnconfirmed() {
+        Membership membership = members.get();
+        String missing =
+                contacts.get().stream()
+                        .filter(other -> membership.isVoter(other.sid()) && !other.answers())
+                        .map(other -> about(other, other.problem()))
+                        .collect(Collectors.joining());
+        return "no quorum confirms its leader."
+                + (missing.isEmpty()
+                        ? " Look for frozen servers, and at the network between the servers."
+                        : missing);
+    }
+
+    /** Empty while this member votes. */
+    Optional<ServerFacts.Abstains> abstains() {
+        return abstention
+                .filter(_ -> !view.serving())
+                .map(why ->
+                        new ServerFacts.Abstains(
+                                why.text(),
+                                awaited(),
+                                why != Abstention.DAMAGED && why != Abstention.RESTORED));
+    }
+
+    private List<Long> awaited() {
+        return abstention.filter(this::looksWithoutData).isPresent() ? awaited : List.of();
+    }
+
+    private boolean looksWithoutData(Abstention why) {
+        return why != Abstention.RESTORED && view.role() == Role.LOOKING;
+    }
+
     private String describe(Abstention why) {
         String text = " This server does not vote, because " + why.text() + ".";
-        if (why == Abstention.RESTORED || view.role() != Role.LOOKING) {
+        if (!looksWithoutData(why)) {
             return text;
         }
         List<Long> voters = awaited;
@@ -241,13 +275,14 @@ public final class QuorumMonitor {
         String advice =
                 voters.isEmpty()
                         ? " If no leader comes, see"
-                        : " It is server "
+                        : " It waits for %s, which may have writes that the other voters lack."
+                                        .formatted(servers)
+                                + " Start or restart %s with the server.N lines of this server."
+                                        .formatted(servers)
+                                + " It is server "
                                 + sid
                                 + " by its file myid: correct that file if the number is wrong."
-                                + " It waits for %s, which may have writes that the other voters lack."
-                                        .formatted(servers)
-                                + " Start or restart %s with the server.N lines of this server. If that data is lost, too, see"
-                                        .formatted(servers);
+                                + " See";
         return text + advice + " \"A server waits for others\" in docs/recovery.md.";
     }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
+import zabra.admin.reports.ServerFacts;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Abstention;
@@ -207,6 +208,16 @@ public final class ServerEvents implements PeerEvents {
     /** Why this member of an ensemble serves no clients, or only those that read. */
     public String whyIdle() {
         return diskProblem().orElseGet(() -> (quorum.whyIdle() + " " + restores.reason()).strip());
+    }
+
+    /** Why no quorum confirms the leader of this member. */
+    public String whyUnconfirmed() {
+        return quorum.whyUnconfirmed();
+    }
+
+    /** Empty while this server votes, and for a standalone server. */
+    public Optional<ServerFacts.Abstains> abstains() {
+        return quorum == null ? Optional.empty() : quorum.abstains();
     }
 
     @Override

@@ -52,7 +52,8 @@ final class OpenFindingsTest {
                         Optional.of(0L),
                         "",
                         Optional.empty(),
-                        Optional.of(true)),
+                        Optional.of(true),
+                        Optional.empty()),
                 List.of(ServerFacts.OwnFinding.of(found.found("Planted."))),
                 true,
                 accepted);

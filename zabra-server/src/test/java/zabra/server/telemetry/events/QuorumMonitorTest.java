@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import zabra.admin.reports.ServerFacts.Abstains;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Census;
 import zabra.consensus.zab.Census.Writes;
 import zabra.consensus.zab.LostLearner;
@@ -150,6 +153,31 @@ class QuorumMonitorTest {
                                 + " waits after a restore.");
         watch.voted(3, true);
         assertThat(watch.whyIdle()).doesNotContain("Server 3");
+    }
+
+    @Test
+    void namesTheAwaitedVotersOnlyWhileItLooksForALeader() {
+        assertThat(watch.abstains()).isEmpty();
+        watch.abstains(Optional.of(Abstention.EMPTY));
+        watch.waitsFor(new TreeSet<>(List.of(3L)));
+        assertThat(watch.abstains()).contains(new Abstains("it has no data", List.of(3L), true));
+        assertThat(watch.whyIdle()).contains("It waits for server 3");
+        becomes(Role.FOLLOWING, false);
+        assertThat(watch.abstains().orElseThrow().waitsFor()).isEmpty();
+        watch.abstains(Optional.of(Abstention.DAMAGED));
+        assertThat(watch.abstains().orElseThrow().canGiveUp()).isFalse();
+    }
+
+    @Test
+    void blamesTheNetworkOnlyIfAllVotersAreConnected() {
+        Contact third = new Contact(3, "10.0.0.3:3888", true, "");
+        contacts = List.of(REFUSING, third, OBSERVER);
+        assertThat(watch.whyUnconfirmed())
+                .isEqualTo(
+                        "no quorum confirms its leader. Server 2 (10.0.0.2:3888): connection"
+                                + " refused.");
+        contacts = List.of(new Contact(2, "10.0.0.2:3888", true, ""), third, OBSERVER);
+        assertThat(watch.whyUnconfirmed()).contains("the network");
     }
 
     @Test
