@@ -35,8 +35,12 @@ import zabra.storage.TxnLogOptions;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.DirectorySwap;
+import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Source;
 import zabra.tree.DataTree;
+import zabra.tree.EnsembleId;
 import zabra.tree.TreeListener;
 
 /** The plan, its command and the way back, on the files of stopped members. */
@@ -491,6 +495,115 @@ final class RestorePlanTest {
         Run run = restore(one, (options + " --from " + archiveOf(staging)).split(" ", -1));
 
         assertThat(refused(run)).contains("Nothing was changed", "--yes");
+    }
+
+    /** A member whose tree has this committed id. */
+    private Path memberWithId(String name, long id) throws IOException {
+        Path data = member(name, "/a", 5);
+        DataTree tree = treeOf(data);
+        EnsembleId.replace(tree, id);
+        FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), false);
+        new Snapshots(disk, disk, Snapshots.Compression.GZ).write(tree.image());
+        return data;
+    }
+
+    private static DataTree treeOf(Path data) throws IOException {
+        try (Source source = Source.open(data.toString(), data, null)) {
+            return source.treeAt(Moment.END, new Replay(false, _ -> {}, _ -> {})).tree();
+        }
+    }
+
+    private Path empty(String name) throws IOException {
+        return Files.createDirectory(home.resolve(name));
+    }
+
+    @Test
+    void aPlanForOtherServersGivesThemAllOneNewId() throws IOException {
+        Path production = memberWithId("production", 7);
+        Path staging = empty("staging");
+        String plan = succeeded(restore(staging, "--plan", "--from", archiveOf(production) + ""));
+        assertThat(plan).contains("The servers become a new ensemble");
+        long id = Long.parseUnsignedLong(find("--ensemble (\\w+)", plan), 16);
+
+        // The last runs show a repeated command, and a server that still has the old id.
+        for (Path server : List.of(staging, staging, memberWithId("left-out", 7))) {
+            assertThat(type(server, plan).err()).doesNotContain("ANOTHER CLUSTER");
+            assertThat(EnsembleId.of(treeOf(server))).isEqualTo(id).isNotEqualTo(7);
+        }
+        assertThat(refused(type(empty("other"), plan.replaceAll(" --ensemble \\w+", ""))))
+                .contains("has another tree");
+        String snapshot = "version-2/snapshot." + find("New zxid: 0x(\\w+)", plan);
+        assertThat(restore(production, "--plan", "--from", staging.resolve(snapshot) + "").err())
+                .contains("ANOTHER CLUSTER");
+    }
+
+    @Test
+    void aPlanInPlaceKeepsTheIdAlsoOnAnEmptyServer() throws IOException {
+        Path archive = archiveOf(memberWithId("backed-up", 7));
+        Path survivor = memberWithId("survivor", 7);
+        String plan = succeeded(restore(survivor, "--plan", "--from", archive.toString()));
+        assertThat(plan).doesNotContain("ensemble");
+
+        for (Path server : List.of(survivor, empty("new"))) {
+            succeeded(type(server, plan));
+            assertThat(EnsembleId.of(treeOf(server))).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void aDamagedLogDoesNotHideTheIdOfItsServer() throws IOException {
+        Path archive = archiveOf(memberWithId("intact", 7));
+        Path damaged = memberWithId("damaged", 7);
+        Path log = damaged.resolve("version-2/log.100000001");
+        Files.writeString(log, Files.readString(log, ISO_8859_1).replace("/a4", "/x4"), ISO_8859_1);
+
+        Run plan = restore(damaged, "--plan", "--from", archive.toString());
+
+        assertThat(plan.err()).contains("log is damaged");
+        assertThat(succeeded(plan)).doesNotContain("--ensemble");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exact", "new-epoch"})
+    void withoutAPlanOnlyAServerWithTheIdProposesIt(String mode) throws IOException {
+        Path original = memberWithId("original", 7);
+        Path copy = empty("copy");
+        String[] options = {"--replace", "--mode", mode, "--from", archiveOf(original) + ""};
+        for (Path server : List.of(original, original, copy, copy)) {
+            succeeded(restore(server, options));
+            assertThat(EnsembleId.of(treeOf(server))).isEqualTo(EnsembleId.NONE);
+        }
+
+        assertThat(treeOf(copy).lastZxid()).isEqualTo(treeOf(original).lastZxid());
+        assertThat(EnsembleId.nextWrite(treeOf(original), () -> 9))
+                .hasValue(new EnsembleId.Write("ensemble 0000000000000007", 0));
+        assertThat(EnsembleId.nextWrite(treeOf(copy), () -> 9))
+                .hasValue(new EnsembleId.Write("ensemble 0000000000000009", 0));
+    }
+
+    @Test
+    void theCommandAfterARestoreWithoutAPlanAlsoLetsTheLeaderDecide() throws IOException {
+        Path archive = archiveOf(memberWithId("original", 7));
+        String printed = succeeded(restore(empty("first"), "--from", archive.toString()));
+        Path second = empty("second");
+
+        succeeded(type(second, printed));
+
+        assertThat(EnsembleId.isProposed(treeOf(second))).isTrue();
+    }
+
+    @Test
+    void aCopyOnASingleServerGetsAnIdOfItsOwn() throws Exception {
+        Path trial = empty("trial");
+        Path archive = archiveOf(memberWithId("original", 7));
+        succeeded(restore(trial, "--mode", "exact", "--from", archive.toString()));
+        try (ZabraServer server = TestServer.start(trial, "preAllocSize=64")) {
+            for (String path : List.of("/b", "/c")) {
+                succeeded(Run.of("create", path, "1", "-s", "127.0.0.1:" + server.clientPort()));
+            }
+        }
+
+        assertThat(EnsembleId.of(treeOf(trial))).isNotIn(EnsembleId.NONE, 7L);
     }
 
     @Test

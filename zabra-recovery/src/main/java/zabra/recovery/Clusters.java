@@ -5,7 +5,8 @@ package zabra.recovery;
  *
  * @param source the {@code cluster.name} of the backup; empty if it is unknown
  * @param server the same for the server
- * @param idsDiffer whether both trees have the id of their ensemble, and the ids differ
+ * @param idsDiffer whether both trees have the id of their ensemble, and the ids differ. An id that
+ *     the same command has given to the server does not count
  * @param hasZnodes whether the server may have znodes of clients
  */
 public record Clusters(String source, String server, boolean idsDiffer, boolean hasZnodes) {

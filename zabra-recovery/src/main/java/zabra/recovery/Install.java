@@ -16,6 +16,8 @@ import zabra.storage.MembershipFiles;
 import zabra.storage.ReplacedData;
 import zabra.storage.SnapshotReader;
 import zabra.storage.Snapshots;
+import zabra.storage.StoredHistory;
+import zabra.tree.DataTree;
 
 /**
  * Writes the new files of a server into empty directories, durably: first the content of a plan,
@@ -24,9 +26,25 @@ import zabra.storage.Snapshots;
 public record Install(Disk snapshots, Disk logs) {
     /** Writes the snapshot, and reads it back. */
     public void tree(NewStart start) throws IOException {
+        snapshot(start.tree());
+    }
+
+    /** Adds a snapshot with another id to an unpacked archive, whose last tree this is. */
+    public void archiveWithId(DataTree last, NewId id) throws IOException {
+        id.writeTo(last);
+        // The archive's snapshot may have the same zxid, and another compression.
+        for (StoredHistory.DataFile old : new StoredHistory(snapshots, logs).snapshots()) {
+            if (old.zxid() == last.lastZxid()) {
+                snapshots.delete(old.name());
+            }
+        }
+        snapshot(last);
+    }
+
+    private void snapshot(DataTree tree) throws IOException {
         Snapshots files = new Snapshots(snapshots, logs, Snapshots.Compression.NONE);
-        files.write(start.tree().image());
-        SnapshotReader.read(snapshots, files.fileName(start.zxid()), new EmptyVisitor());
+        files.write(tree.image());
+        SnapshotReader.read(snapshots, files.fileName(tree.lastZxid()), new EmptyVisitor());
     }
 
     /** Makes no hard links, because the server would then write into the saved copy. */

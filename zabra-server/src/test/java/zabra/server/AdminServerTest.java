@@ -27,6 +27,7 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
+import zabra.tree.EnsembleId;
 import zabra.tree.acl.DigestAuthProvider;
 
 /** The admin server of a whole server in this process. */
@@ -299,6 +300,33 @@ final class AdminServerTest {
             assertThat(client.exists("/later")).isZero();
             assertThat(client.exists("/after")).isEqualTo(ErrorCode.NONODE.code());
         }
+    }
+
+    @Test
+    void aSnapshotLosesAnIdThatTheServerLacks() throws Exception {
+        String id = "ensemble 0000000000000007";
+        try (ZabraServer server = ZabraServer.start(open(config()))) {
+            byte[] snapshot;
+            try (WireClient client = WireClient.open(server.clientPort())) {
+                setId(client, id);
+                setId(client, id);
+                snapshot = ask(server, "GET", "/snapshot", SUPER, new byte[0]).body();
+                setId(client, "none");
+            }
+            assertThat(ask(server, "POST", "/restore", SUPER, snapshot).statusCode())
+                    .isEqualTo(200);
+            try (WireClient client = WireClient.open(server.clientPort())) {
+                assertThat(client.get(EnsembleId.PATH)).startsWith("ensemble ").isNotEqualTo(id);
+            }
+        }
+    }
+
+    private static void setId(WireClient client, String text) throws Exception {
+        int error =
+                client.call(
+                        OpCode.SET_DATA,
+                        out -> out.writeString(EnsembleId.PATH).writeString(text).writeInt(-1));
+        assertThat(error).isZero();
     }
 
     private static ServerConfig open(ServerConfig config) {

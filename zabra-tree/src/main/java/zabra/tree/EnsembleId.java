@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 
 /**
  * The random number that tells the data of one ensemble from that of another. It is the data of a
@@ -15,6 +18,9 @@ import zabra.protocol.Slice;
  * <p>A leader writes the id twice, the second time after the first write is committed. So the
  * version 2 proves that the id is committed, also in a tree that has replayed uncommitted
  * transactions. A later write by a client ends the id, and cannot divide the servers.
+ *
+ * <p>A restore may set the version back to 0, with a proposal. The next leader then writes its own
+ * proposal in the same two steps.
  */
 public final class EnsembleId {
     public static final String PATH = "/zookeeper/quota";
@@ -34,12 +40,55 @@ public final class EnsembleId {
     /** The caller must be allowed to read the tree. */
     public static long of(DataTree tree) {
         ZnodeView znode = new ZnodeView();
-        return tree.find(PATH, znode) ? of(data(znode), znode.version()) : NONE;
+        return tree.find(PATH, znode) && znode.version() == COMMITTED_VERSION
+                ? read(data(znode))
+                : NONE;
     }
 
-    /** From the data and the version of {@link #PATH}. The data may be null. */
-    public static long of(Slice data, int version) {
-        return version == COMMITTED_VERSION ? read(data) : NONE;
+    /** The id that the tree has or proposes. A server must not act on it, but a command may. */
+    public static long named(DataTree tree) {
+        ZnodeView znode = new ZnodeView();
+        return tree.find(PATH, znode) ? named(data(znode), znode.version()) : NONE;
+    }
+
+    /** The same from the data and the version of {@link #PATH}. The data may be null. */
+    public static long named(Slice data, int version) {
+        return version <= COMMITTED_VERSION ? read(data) : NONE;
+    }
+
+    /** A random id, which is never {@link #NONE}. */
+    public static long draw(LongSupplier random) {
+        return random.getAsLong() | 1;
+    }
+
+    /** Gives a restored tree a committed id. All servers must get the same one. */
+    public static void replace(DataTree tree, long id) {
+        set(tree, id, COMMITTED_VERSION);
+    }
+
+    /** Takes the id from a restored tree, and proposes this id, or a random id for NONE. */
+    public static void propose(DataTree tree, long id) {
+        set(tree, id, 0);
+    }
+
+    /** Whether the tree has a proposal that is not committed yet. */
+    public static boolean isProposed(DataTree tree) {
+        ZnodeView znode = new ZnodeView();
+        return tree.find(PATH, znode) && znode.version() < COMMITTED_VERSION && isIn(znode);
+    }
+
+    private static void set(DataTree tree, long id, int version) {
+        ZnodeView znode = new ZnodeView();
+        if (tree.find(PATH, znode)) {
+            Slice data = Slice.of(text(id).getBytes(StandardCharsets.US_ASCII));
+            Txn write = new Txn.SetData(OpCode.SET_DATA, PATH, data, version);
+            tree.apply(
+                    new LoggedTxn(0, 0, tree.lastZxid(), znode.mtime(), write), TreeListener.NONE);
+        }
+    }
+
+    private static String text(long id) {
+        return "ensemble " + HexFormat.of().toHexDigits(id);
     }
 
     /** The write that a leader with this committed tree must propose next, if any. */
@@ -48,11 +97,9 @@ public final class EnsembleId {
         if (!tree.find(PATH, znode) || znode.version() >= COMMITTED_VERSION) {
             return Optional.empty();
         }
-        long id = znode.version() == 0 ? random.getAsLong() | 1 : read(data(znode));
-        return id == NONE
-                ? Optional.empty()
-                : Optional.of(
-                        new Write("ensemble " + HexFormat.of().toHexDigits(id), znode.version()));
+        long named = read(data(znode));
+        long id = named == NONE && znode.version() == 0 ? draw(random) : named;
+        return id == NONE ? Optional.empty() : Optional.of(new Write(text(id), znode.version()));
     }
 
     /** Whether both ids are known, and differ. */
@@ -60,9 +107,9 @@ public final class EnsembleId {
         return one != NONE && other != NONE && one != other;
     }
 
-    /** Whether {@link #PATH} has an id, committed or not. */
+    /** Whether {@link #PATH} has an id or a proposal. */
     static boolean isIn(ZnodeView znode) {
-        return read(data(znode)) != NONE;
+        return digits(data(znode)).isPresent();
     }
 
     private static Slice data(ZnodeView znode) {
@@ -72,10 +119,14 @@ public final class EnsembleId {
     }
 
     private static long read(Slice data) {
+        return digits(data).map(HexFormat::fromHexDigitsToLong).orElse(NONE);
+    }
+
+    private static Optional<String> digits(Slice data) {
         if (data == null || data.length() != TEXT_LENGTH) {
-            return NONE;
+            return Optional.empty();
         }
         Matcher text = TEXT.matcher(new String(data.toByteArray(), StandardCharsets.US_ASCII));
-        return text.matches() ? Long.parseUnsignedLong(text.group(1), 16) : NONE;
+        return text.matches() ? Optional.of(text.group(1)) : Optional.empty();
     }
 }

@@ -40,7 +40,7 @@ final class ArchiveRun {
     }
 
     void run(InputStream input) throws IOException {
-        ArchiveRestore restore = new ArchiveRestore(tool, this::review);
+        ArchiveRestore restore = new ArchiveRestore(tool, options.replay(report), this::review);
         Optional<Path> saved = Optional.empty();
         if (options.applies()) {
             saved = restore.apply(input);

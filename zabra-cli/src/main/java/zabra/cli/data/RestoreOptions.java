@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.OptionalLong;
 import picocli.CommandLine.Mixin;
@@ -16,6 +18,7 @@ import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Report;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.protocol.Zxid;
+import zabra.recovery.NewId;
 import zabra.recovery.Request.EpochChoice;
 import zabra.server.data.history.ShellLine;
 import zabra.tools.backup.ObjectStore;
@@ -41,6 +44,8 @@ final class RestoreOptions {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
+
+    private static final String AUTO = "auto";
 
     @Mixin private DataOptions directories;
 
@@ -93,6 +98,14 @@ final class RestoreOptions {
     private String tree;
 
     @Option(
+            names = "--ensemble",
+            paramLabel = "ID|auto",
+            description =
+                    "The new id of the ensemble, which a plan has named. With auto, the first"
+                            + " leader decides, as it does without --tree.")
+    private String ensemble;
+
+    @Option(
             names = "--back",
             arity = "0..1",
             paramLabel = "ZXID",
@@ -140,6 +153,11 @@ final class RestoreOptions {
         }
         if (tree != null && (plan || until == null || epoch == null)) {
             throw report.usage("--tree belongs to the command that --plan prints. Copy all of it");
+        }
+        if (ensemble != null
+                && (tree == null || !ensemble.matches(AUTO + "|(?!0{16})\\p{XDigit}{16}"))) {
+            throw report.usage(
+                    "--ensemble belongs to the command that --plan prints. Copy all of it");
         }
         if (plan && back == null && from == null && until == null) {
             throw report.usage("--plan needs a moment with --at, or a backup with --from");
@@ -269,8 +287,21 @@ final class RestoreOptions {
         return plan ? new EpochChoice.Planned(Instant.now()) : new EpochChoice.Derived();
     }
 
+    NewId.Choice ids() {
+        if (plan) {
+            return (source, server) -> NewId.planned(source, server, new SecureRandom()::nextLong);
+        }
+        if (tree == null || AUTO.equals(ensemble)) {
+            return NewId::withoutPlan;
+        }
+        return (_, _) ->
+                ensemble == null
+                        ? new NewId.Kept()
+                        : new NewId.Given(HexFormat.fromHexDigitsToLong(ensemble));
+    }
+
     /** The command that gives this state on every server, or refuses. */
-    String command(NewTree restored) {
+    String command(NewTree restored, NewId id) {
         ShellLine line = directories.location().restoreLine().add("--replace");
         if (create) {
             line.add("--create");
@@ -284,6 +315,12 @@ final class RestoreOptions {
         }
         if (keepRules) {
             line.add("--keep-rules");
+        }
+        switch (id) {
+            case NewId.Kept() -> {}
+            case NewId.Given(long given) ->
+                    line.add("--ensemble", HexFormat.of().toHexDigits(given));
+            case NewId.Proposed _ -> line.add("--ensemble", AUTO);
         }
         return line.add("--until", Zxid.toString(restored.past().point().zxid()))
                 .add("--epoch", restored.epoch(), "--tree", restored.hash())

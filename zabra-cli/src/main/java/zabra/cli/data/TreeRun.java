@@ -11,6 +11,7 @@ import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.recovery.Clusters;
 import zabra.recovery.LaterWrites;
+import zabra.recovery.NewId;
 import zabra.storage.LastWrite;
 import zabra.storage.StorageException;
 import zabra.tools.data.RestoreTool;
@@ -39,6 +40,7 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
                                 options.place(),
                                 options.moment(),
                                 options.choice(),
+                                options.ids(),
                                 options.keepRules,
                                 replay);
         if (done.isPresent()) {
@@ -53,6 +55,7 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
                             source,
                             options.moment(),
                             options.choice(),
+                            options.ids(),
                             options.keepRules,
                             replay);
         }
@@ -63,7 +66,7 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
 
     private void show(TreeRestore restore, ClusterCheck clusters) throws IOException {
         NewTree tree = restore.tree();
-        String command = options.command(tree);
+        String command = options.command(tree, restore.id());
         JsonObject json = tree.json().put("applied", options.applies()).put("command", command);
         clusters.addTo(json);
         if (restore.replaced().isPresent()) {
@@ -73,6 +76,11 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         }
         report.say("The server gets " + tree.past() + ".");
         report.say(tree.text());
+        if (options.plan && restore.id() instanceof NewId.Given) {
+            report.say(
+                    "The servers become a new ensemble, because this server lacks the id of the"
+                            + " backup. They ignore a server with the old id.");
+        }
         text.sayRules(restore.rules(), options.adviceOnRules(), json);
         String line =
                 (options.isPiped() ? ", with the same standard input:\n  " : ":\n  ") + command;

@@ -45,6 +45,7 @@ final class OwnWrites {
         this.memory = parts.memory();
         this.access = parts.shared().access();
         this.random = parts.ports().random();
+        lookForProposedId();
     }
 
     /** Proposes the session at once. The caller has waited for its turn. */
@@ -120,6 +121,13 @@ final class OwnWrites {
     /** This server leads a new epoch, and gives the ensemble an id unless it has one. */
     void lookForId() {
         idAfterZxid = 0;
+    }
+
+    /** A single server also writes the id that a restore has proposed. */
+    void lookForProposedId() {
+        if (EnsembleId.isProposed(tree)) {
+            lookForId();
+        }
     }
 
     /** Proposes the next write of the {@link EnsembleId}, if one is due. */

@@ -139,6 +139,7 @@ final class ServingState {
             parts.sessions().matchTree();
             parts.leaderSessions().begin();
             requests.own().closeOrphans();
+            requests.own().lookForProposedId();
         }
         if (held) {
             resumedMicros = nowMicros;

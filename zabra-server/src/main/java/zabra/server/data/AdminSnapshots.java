@@ -16,6 +16,7 @@ import zabra.storage.FileSystemDisk;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.tree.DataTree;
+import zabra.tree.EnsembleId;
 
 /** Takes snapshots of a running server, and restores them. */
 public final class AdminSnapshots {
@@ -101,6 +102,13 @@ public final class AdminSnapshots {
             throw new IOException("the snapshot is damaged: " + e.getMessage(), e);
         }
         state.forgetEnsemble();
+        if (EnsembleId.named(state) != EnsembleId.NONE) {
+            // A copy must not keep the id of its original.
+            long own = replica.ask(() -> EnsembleId.named(peer.tree()));
+            if (own != EnsembleId.named(state)) {
+                EnsembleId.propose(state, EnsembleId.NONE);
+            }
+        }
         long zxid = state.lastZxid();
         await(peer.replica().restoration().begin(state));
         files.snapshots().measure();

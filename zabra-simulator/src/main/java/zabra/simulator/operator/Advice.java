@@ -348,7 +348,7 @@ final class Advice {
     private boolean restoreAgain(Terminal first, Command command) throws IOException {
         return switch (command) {
             case Command.Exact(Archive archive) -> restore(first, archive, archive.lastZxid());
-            case Command.NewEpoch(Archive archive, long moment, _) ->
+            case Command.NewEpoch(Archive archive, long moment, _, _) ->
                     restore(first, archive, moment);
             case Command.Back _, Command.Rescue _ -> false;
         };

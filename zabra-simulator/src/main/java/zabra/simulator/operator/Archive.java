@@ -3,27 +3,23 @@ package zabra.simulator.operator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
-import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.recovery.LaterWrites;
 import zabra.recovery.SourceFacts;
 import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.machine.StoredTree;
 import zabra.simulator.world.Dice;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
-import zabra.storage.Recovery;
-import zabra.storage.RecoveryOptions;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.Snapshots;
 import zabra.storage.StoredHistory;
-import zabra.storage.TrialDisk;
 import zabra.tree.DataTree;
 import zabra.tree.TreeListener;
 
@@ -59,11 +55,11 @@ final class Archive {
 
     /** The zxids of the moments that it covers, in order. */
     List<Long> moments() throws IOException {
-        return replay(lastZxid).moments;
+        return replay(lastZxid).moments();
     }
 
     DataTree treeAt(long zxid) throws IOException {
-        return replay(zxid).tree;
+        return replay(zxid).tree();
     }
 
     OptionalLong timeOf(long zxid) throws IOException {
@@ -76,51 +72,9 @@ final class Archive {
         return new SourceFacts(tree.lastZxid(), tree.digest(), Zxid.epoch(lastZxid));
     }
 
-    private Replay replay(long zxid) throws IOException {
+    private StoredTree replay(long zxid) throws IOException {
         SimulatedDisk disk = new SimulatedDisk("unpacked");
         unpack(disk, disk);
-        return new Replay(zxid).of(disk, disk);
-    }
-
-    /** The tree with which a server would start on these files. Changes nothing. */
-    static DataTree treeIn(Disk snapshots, Disk logs) throws IOException {
-        try (TrialDisk trialSnapshots = new TrialDisk(snapshots);
-                TrialDisk trialLogs = new TrialDisk(logs)) {
-            return new Replay(Long.MAX_VALUE)
-                    .of(trialSnapshots, snapshots.equals(logs) ? trialSnapshots : trialLogs)
-                    .tree;
-        }
-    }
-
-    private static final class Replay implements Recovery.Target {
-        final DataTree tree = new DataTree(MachineOptions.TREE);
-        final List<Long> moments = new ArrayList<>();
-        private final long until;
-
-        Replay(long until) {
-            this.until = until;
-        }
-
-        Replay of(Disk snapshots, Disk logs) throws IOException {
-            new Recovery(snapshots, logs, RecoveryOptions.DEFAULT).recover(this);
-            return this;
-        }
-
-        @Override
-        public StateVisitor snapshot(long zxid) {
-            moments.add(zxid);
-            return tree.load(zxid);
-        }
-
-        @Override
-        public void snapshotDigest(long zxid, int version, long digest) {}
-
-        @Override
-        public void txn(LoggedTxn txn) {
-            if (txn.zxid() <= until) {
-                moments.add(txn.zxid());
-                tree.apply(txn, TreeListener.NONE);
-            }
-        }
+        return StoredTree.until(zxid, disk, disk);
     }
 }

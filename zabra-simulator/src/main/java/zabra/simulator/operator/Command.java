@@ -1,6 +1,8 @@
 package zabra.simulator.operator;
 
+import java.util.Optional;
 import zabra.protocol.Zxid;
+import zabra.recovery.NewId;
 import zabra.recovery.Request.EpochChoice;
 
 /** A command line that the operator types on one server after the other. */
@@ -12,10 +14,14 @@ sealed interface Command {
         }
     }
 
-    record NewEpoch(Archive archive, long moment, EpochChoice epoch) implements Command {
+    /**
+     * @param planned the id in the command of a plan; empty without a plan
+     */
+    record NewEpoch(Archive archive, long moment, EpochChoice epoch, Optional<NewId> planned)
+            implements Command {
         @Override
         public String toString() {
-            return "restore --until " + Zxid.toString(moment) + " " + epoch;
+            return "restore --until " + Zxid.toString(moment) + " " + epoch + " " + planned;
         }
     }
 

@@ -128,7 +128,11 @@ public final class Operator {
         } else if (kind == 4) {
             Archive archive = anyArchive();
             everywhere(
-                    new Command.NewEpoch(archive, archive.lastZxid(), new EpochChoice.Derived()));
+                    new Command.NewEpoch(
+                            archive,
+                            archive.lastZxid(),
+                            new EpochChoice.Derived(),
+                            Optional.empty()));
         } else {
             Optional<Archive> own = kind > 6 ? first.backup() : Optional.empty();
             Archive archive = own.isPresent() ? own.get() : anyArchive();

@@ -13,6 +13,7 @@ import zabra.recovery.Decision;
 import zabra.recovery.Facts;
 import zabra.recovery.Install;
 import zabra.recovery.LaterWrites;
+import zabra.recovery.NewId;
 import zabra.recovery.NewStart;
 import zabra.recovery.Plan;
 import zabra.recovery.Request;
@@ -22,6 +23,7 @@ import zabra.recovery.StoredData;
 import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.StoredTree;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
 import zabra.storage.DiskFileStreams;
@@ -30,6 +32,7 @@ import zabra.storage.SimulatedDisk;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.tree.DataTree;
+import zabra.tree.EnsembleId;
 
 /**
  * Runs commands on one machine, with the shipped {@link Rules} and {@link Install}. The exchange of
@@ -105,7 +108,7 @@ final class Terminal {
 
     /** The writes in the server's files. */
     Set<String> writes() throws IOException {
-        return Writers.in(Archive.treeIn(machine.disk(), machine.logDisk()));
+        return Writers.in(StoredTree.in(machine.disk(), machine.logDisk()));
     }
 
     void loseDisk() throws IOException {
@@ -130,8 +133,12 @@ final class Terminal {
         Request request =
                 switch (command) {
                     case Command.Exact(Archive archive) -> new Request.Exact(archive.lastZxid());
-                    case Command.NewEpoch(Archive archive, long moment, var epoch) ->
-                            new Request.NewEpoch(archive.facts(archive.treeAt(moment)), epoch);
+                    case Command.NewEpoch restore -> {
+                        DataTree tree = restore.archive().treeAt(restore.moment());
+                        SourceFacts source = restore.archive().facts(tree);
+                        yield new Request.NewEpoch(
+                                newId(restore.planned(), tree).addTo(source), restore.epoch());
+                    }
                     case Command.Back(long zxid, _, boolean mayEmpty) ->
                             new Request.Back(
                                     OptionalLong.of(zxid),
@@ -145,8 +152,18 @@ final class Terminal {
         return Rules.decide(new Facts(data, saved.isPresent(), nextCopy()), request);
     }
 
+    long ensembleId() throws IOException {
+        return EnsembleId.named(StoredTree.in(machine.disk(), machine.logDisk()));
+    }
+
+    private NewId newId(Optional<NewId> planned, DataTree source) throws IOException {
+        return planned.isPresent()
+                ? planned.get()
+                : NewId.withoutPlan(EnsembleId.named(source), ensembleId());
+    }
+
     private SourceFacts ownFacts() throws IOException {
-        DataTree tree = Archive.treeIn(machine.disk(), machine.logDisk());
+        DataTree tree = StoredTree.in(machine.disk(), machine.logDisk());
         long accepted = new StoredHistory(machine.disk(), machine.logDisk()).acceptedEpoch();
         return new SourceFacts(
                 tree.lastZxid(), tree.digest(), Math.max(accepted, Zxid.epoch(tree.lastZxid())));
@@ -162,7 +179,7 @@ final class Terminal {
 
     /** Replaces the files of the stopped server. */
     void apply(Command command, Plan plan) throws IOException {
-        DataTree before = Archive.treeIn(machine.disk(), machine.logDisk());
+        DataTree before = StoredTree.in(machine.disk(), machine.logDisk());
         SimulatedDisk snapshots = new SimulatedDisk(machine.name());
         SimulatedDisk logs =
                 machine.disk() == machine.logDisk()
@@ -174,7 +191,7 @@ final class Terminal {
         if (snapshots.hasUnsynced("") || logs.hasUnsynced("")) {
             throw new Violation("a command writes durably", machine.name() + ": " + command);
         }
-        Set<String> after = Writers.in(Archive.treeIn(snapshots, logs));
+        Set<String> after = Writers.in(StoredTree.in(snapshots, logs));
         rule.discarded(Writers.in(before), after);
         checkCount(command, Writers.in(before), after);
         if (command instanceof Command.Exact
@@ -198,20 +215,28 @@ final class Terminal {
 
     private void writeContent(Command command, Plan plan, Install install) throws IOException {
         switch (plan.content()) {
-            case Plan.Content.Archive() ->
-                    ((Command.Exact) command).archive().unpack(install.snapshots(), install.logs());
-            case Plan.Content.Tree content when command instanceof Command.NewEpoch restore ->
-                    install.tree(NewStart.of(restore.archive().treeAt(restore.moment()), content));
+            case Plan.Content.Archive() -> {
+                ((Command.Exact) command).archive().unpack(install.snapshots(), install.logs());
+                DataTree tree = StoredTree.in(install.snapshots(), install.logs());
+                if (newId(Optional.empty(), tree) instanceof NewId.Proposed id) {
+                    install.archiveWithId(tree, id);
+                }
+            }
+            case Plan.Content.Tree content when command instanceof Command.NewEpoch restore -> {
+                NewStart start = NewStart.of(restore.archive().treeAt(restore.moment()), content);
+                newId(restore.planned(), start.tree()).writeTo(start.tree());
+                install.tree(start);
+            }
             case Plan.Content.Tree content -> {
                 NewStart start =
-                        NewStart.of(Archive.treeIn(machine.disk(), machine.logDisk()), content);
+                        NewStart.of(StoredTree.in(machine.disk(), machine.logDisk()), content);
                 install.tree(start);
                 install.members(Install.onlyVoter(start, machine.self()));
             }
             case Plan.Content.SavedFiles() -> install.savedFiles(savedCopy(data()).orElseThrow());
             case Plan.Content.SavedTree content -> {
                 Disk saved = savedCopy(data()).orElseThrow();
-                install.tree(NewStart.of(Archive.treeIn(saved, saved), content));
+                install.tree(NewStart.of(StoredTree.in(saved, saved), content));
             }
             case Plan.Content.Empty() -> {}
         }
@@ -226,7 +251,7 @@ final class Terminal {
                 switch (command) {
                     case Command.Exact(Archive archive) ->
                             LaterWrites.in(files, last, archive.lastZxid(), archive::timeOf);
-                    case Command.NewEpoch(Archive archive, long moment, _) ->
+                    case Command.NewEpoch(Archive archive, long moment, _, _) ->
                             LaterWrites.in(files, last, moment, archive::timeOf);
                     case Command.Back back -> LaterWrites.in(files, back.zxid());
                     case Command.Rescue() -> LaterWrites.in(files, last);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import zabra.protocol.Zxid;
 import zabra.recovery.Decision;
+import zabra.recovery.NewId;
 import zabra.recovery.Plan;
 import zabra.recovery.Request.EpochChoice;
 import zabra.recovery.Rules;
@@ -17,6 +18,7 @@ import zabra.simulator.check.Checks;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.World;
+import zabra.tree.EnsembleId;
 
 /** The terminals of all servers. The operator stops the servers here, and types commands. */
 final class Terminals {
@@ -32,6 +34,7 @@ final class Terminals {
     /** Undoes the last restore that a server has accepted; null for none. */
     private Command.@Nullable Back back;
 
+    private int plans;
     private Instant clock = Instant.parse("2026-06-01T00:00:00Z");
 
     Terminals(World world, Checks checks, List<Terminal> all, Writers writers, Leaders leaders) {
@@ -66,10 +69,17 @@ final class Terminals {
     /** The command that {@code --plan} prints on that server; empty if it refuses. */
     Optional<Command.NewEpoch> plan(Terminal terminal, Archive archive, long moment)
             throws IOException {
-        Command plan = new Command.NewEpoch(archive, moment, new EpochChoice.Planned(clock));
+        long source = EnsembleId.named(archive.treeAt(moment));
+        var id =
+                Optional.of(
+                        NewId.planned(
+                                source,
+                                terminal.ensembleId(),
+                                dice.named("id " + ++plans)::nextLong));
+        Command plan = new Command.NewEpoch(archive, moment, new EpochChoice.Planned(clock), id);
         if (terminal.decide(plan) instanceof Plan(Plan.Content.Tree(long zxid), _, _, _)) {
             var epoch = new EpochChoice.OfPlan(Zxid.epoch(zxid), Rules.treeHash(zxid));
-            return Optional.of(new Command.NewEpoch(archive, moment, epoch));
+            return Optional.of(new Command.NewEpoch(archive, moment, epoch, id));
         }
         return Optional.empty();
     }

@@ -86,16 +86,32 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
     }
 
     /**
-     * @param name the {@code cluster.name} of a backup
-     * @param id the id in the tree of that backup
+     * The id in the server's data. The transactions before a damaged one show the id, too.
+     *
      * @param own the result of {@link #search}
      */
-    public Clusters clusters(String name, long id, Facts facts, Optional<TreeSearch.Found> own)
+    public long ensembleId(Facts facts, Optional<TreeSearch.Found> own) throws IOException {
+        Optional<LastWrite> damaged = facts.data().last().filter(LastWrite::damaged);
+        Optional<TreeSearch.Found> found =
+                damaged.isPresent()
+                        ? TreeSearch.in(
+                                files().orElseThrow(), new LastWrite(damaged.get().zxid(), 0))
+                        : own;
+        return found.map(TreeSearch.Found::ensembleId).orElse(EnsembleId.NONE);
+    }
+
+    /**
+     * @param name the {@code cluster.name} of a backup
+     * @param idsDiffer see {@link Clusters}
+     * @param own the result of {@link #search}
+     */
+    public Clusters clusters(
+            String name, boolean idsDiffer, Facts facts, Optional<TreeSearch.Found> own)
             throws IOException {
         return new Clusters(
                 name,
                 location.cluster(),
-                own.filter(found -> EnsembleId.differ(id, found.ensembleId())).isPresent(),
+                idsDiffer,
                 own.map(TreeSearch.Found::hasZnodes).orElse(facts.data().last().isPresent()));
     }
 

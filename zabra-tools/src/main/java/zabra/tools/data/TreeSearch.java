@@ -25,7 +25,7 @@ import zabra.tree.EnsembleId;
 public final class TreeSearch extends EmptyVisitor {
 
     /**
-     * @param ensembleId see {@link EnsembleId}
+     * @param ensembleId see {@link EnsembleId#named}
      * @param hasZnodes whether the snapshot has a znode of a client, or the log creates one
      */
     public record Found(TreeRules rules, long ensembleId, boolean hasZnodes) {}
@@ -79,7 +79,7 @@ public final class TreeSearch extends EmptyVisitor {
                 && znode.path().equals(EnsembleId.PATH)
                 && znode.dataLength > 0) {
             Slice data = new Slice(znode.dataBytes, znode.dataOffset, znode.dataLength);
-            ensembleId = EnsembleId.of(data, znode.version);
+            ensembleId = EnsembleId.named(data, znode.version);
         }
         if (znode.pathLength == StoredAccess.PATH.length()
                 && znode.path().equals(StoredAccess.PATH)) {
@@ -105,7 +105,7 @@ public final class TreeSearch extends EmptyVisitor {
             multi.parts().forEach(this::follow);
         } else if (txn instanceof Txn.SetData write) {
             if (write.path().equals(EnsembleId.PATH)) {
-                ensembleId = EnsembleId.of(write.data(), write.version());
+                ensembleId = EnsembleId.named(write.data(), write.version());
             }
         } else if (txn instanceof Txn.WithData) {
             hasZnodes = true;

@@ -118,6 +118,12 @@ public final class Source implements Closeable {
         return opened(scratch, BackupKeys.NONE, source -> source.unpack("standard input", in));
     }
 
+    /** The files of an archive that is already unpacked. */
+    public static Source ofFiles(String name, StoredHistory files) throws IOException {
+        return opened(
+                null, BackupKeys.NONE, source -> source.histories.add(new History(name, files)));
+    }
+
     private static Source opened(Path scratch, BackupKeys keys, Opener opener) throws IOException {
         Source source = new Source(scratch, keys);
         try {

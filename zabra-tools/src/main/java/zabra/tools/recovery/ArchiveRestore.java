@@ -7,6 +7,7 @@ import java.util.Optional;
 import zabra.recovery.Clusters;
 import zabra.recovery.Facts;
 import zabra.recovery.LaterWrites;
+import zabra.recovery.NewId;
 import zabra.recovery.Request;
 import zabra.recovery.Rules;
 import zabra.storage.LastWrite;
@@ -14,6 +15,9 @@ import zabra.storage.StoredHistory;
 import zabra.tools.data.Archive;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.data.TreeSearch;
+import zabra.tools.history.Moment;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Source;
 import zabra.tree.EnsembleId;
 
 /** Restores an archive with its sessions and zxids. The archive is read once, as a stream. */
@@ -34,10 +38,13 @@ public final class ArchiveRestore {
     }
 
     private final RestoreTool target;
+    private final Replay replay;
     private final Review review;
 
-    public ArchiveRestore(RestoreTool target, Review review) {
+    public ArchiveRestore(RestoreTool target, Replay replay, Review review) {
         this.target = target;
+        // This mode gives the tree that a server would read from the archive, exact or not.
+        this.replay = new Replay(true, replay.progress(), replay.warnings());
         this.review = review;
     }
 
@@ -59,12 +66,19 @@ public final class ArchiveRestore {
                                     Rules.decide(facts, request),
                                     target.location(),
                                     "the archive"));
-                    review(archive, new StoredHistory(install.snapshots(), install.logs()), facts);
+                    StoredHistory files = new StoredHistory(install.snapshots(), install.logs());
+                    NewId id = review(archive, files, facts);
+                    if (id instanceof NewId.Proposed) {
+                        try (Source source = Source.ofFiles("the archive", files)) {
+                            install.archiveWithId(source.treeAt(Moment.END, replay).tree(), id);
+                        }
+                    }
                 },
                 _ -> {});
     }
 
-    private void review(Archive archive, StoredHistory files, Facts facts) throws IOException {
+    /** Returns what the restore does to the id of the archive. */
+    private NewId review(Archive archive, StoredHistory files, Facts facts) throws IOException {
         LaterWrites discarded =
                 target.laterWrites(
                         facts,
@@ -73,12 +87,15 @@ public final class ArchiveRestore {
         Optional<TreeSearch.Found> own = target.search(facts);
         Optional<TreeSearch.Found> restored = TreeSearch.in(files, archive.end());
         long id = restored.map(TreeSearch.Found::ensembleId).orElse(EnsembleId.NONE);
+        long ownId = target.ensembleId(facts, own);
         review.accept(
                 archive,
                 facts.data().last(),
                 discarded,
                 new RuleChange(
                         own.map(TreeSearch.Found::rules), restored.map(TreeSearch.Found::rules)),
-                target.clusters(archive.summary().cluster(), id, facts, own));
+                target.clusters(
+                        archive.summary().cluster(), EnsembleId.differ(id, ownId), facts, own));
+        return NewId.withoutPlan(id, ownId);
     }
 }

@@ -10,6 +10,7 @@ import zabra.recovery.Clusters;
 import zabra.recovery.Decision;
 import zabra.recovery.Facts;
 import zabra.recovery.LaterWrites;
+import zabra.recovery.NewId;
 import zabra.recovery.Plan;
 import zabra.recovery.Refusal;
 import zabra.recovery.Request;
@@ -46,6 +47,7 @@ public final class TreeRestore {
     private final LaterWrites discarded;
     private final RuleChange rules;
     private final Clusters clusters;
+    private final NewId id;
 
     /** Whether an earlier run has already replaced the files. */
     private boolean done;
@@ -56,6 +58,7 @@ public final class TreeRestore {
             Source source,
             Moment moment,
             EpochChoice choice,
+            NewId.Choice ids,
             boolean keepsRules,
             Replay replay)
             throws IOException {
@@ -76,8 +79,13 @@ public final class TreeRestore {
         } catch (MissingMomentException e) {
             throw choice instanceof EpochChoice.OfPlan ? withoutTreeOfPlan(e, moment, choice) : e;
         }
-        clusters = target.clusters(source.cluster(), EnsembleId.of(past.tree()), facts, search);
-        SourceFacts found = source.facts(past);
+        long sourceId = EnsembleId.named(past.tree());
+        long ownId = target.ensembleId(facts, search);
+        id = ids.choose(sourceId, ownId);
+        boolean idsDiffer =
+                EnsembleId.differ(sourceId, ownId) && !id.equals(new NewId.Given(ownId));
+        clusters = target.clusters(source.cluster(), idsDiffer, facts, search);
+        SourceFacts found = id.addTo(source.facts(past));
         Decision decision =
                 Rules.decide(
                         facts,
@@ -94,6 +102,7 @@ public final class TreeRestore {
         plan = RefusedException.require(decision, target.location(), past.source());
         tree = NewTree.of(past, plan);
         kept.ifPresent(own -> own.writeTo(past.tree()));
+        id.writeTo(past.tree());
         rules = tree.replacing(present);
         Point end = past.point();
         discarded =
@@ -127,6 +136,7 @@ public final class TreeRestore {
             String from,
             Moment moment,
             EpochChoice choice,
+            NewId.Choice ids,
             boolean keepsRules,
             Replay replay)
             throws IOException {
@@ -138,7 +148,8 @@ public final class TreeRestore {
             return Optional.empty();
         }
         try (Source source = Source.open(saved.get().toString(), saved.get(), null)) {
-            TreeRestore again = new TreeRestore(target, source, moment, choice, keepsRules, replay);
+            TreeRestore again =
+                    new TreeRestore(target, source, moment, choice, ids, keepsRules, replay);
             again.done = again.tree.start().zxid() == again.facts.data().lastZxid();
             return Optional.of(again).filter(TreeRestore::isDone);
         } catch (IOException | StorageException anotherRestore) {
@@ -165,6 +176,10 @@ public final class TreeRestore {
 
     public Clusters clusters() {
         return clusters;
+    }
+
+    public NewId id() {
+        return id;
     }
 
     public RuleChange rules() {

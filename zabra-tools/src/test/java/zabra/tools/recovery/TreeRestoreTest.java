@@ -12,6 +12,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.recovery.NewId;
 import zabra.recovery.Request.EpochChoice;
 import zabra.server.config.ConfigReader;
 import zabra.tools.data.DataLocation;
@@ -36,7 +37,13 @@ final class TreeRestoreTest {
         RestoreTool tool = new RestoreTool(new DataLocation(target, null), true, true);
         try (Source source = Source.open(data.toString(), null, null)) {
             return new TreeRestore(
-                    tool, source, moment, choice, false, new Replay(false, _ -> {}, _ -> {}));
+                    tool,
+                    source,
+                    moment,
+                    choice,
+                    NewId::withoutPlan,
+                    false,
+                    new Replay(false, _ -> {}, _ -> {}));
         }
     }
 
