@@ -36,6 +36,7 @@ final class DiskLoss {
     private final List<Machine> machines;
     private final List<SimulatedClient> clients;
     private final Nemesis nemesis;
+    private final SurvivorsKeepTheirId ids = new SurvivorsKeepTheirId();
 
     DiskLoss(
             Dice dice,
@@ -75,6 +76,7 @@ final class DiskLoss {
         startFirst(emptied, survivors, pass);
         if (dice.oneIn(2) && Machine.areFirstQuorum(emptied) && !changesMembers()) {
             pass.accept(dice.between(0L, REFUSING_MILLIS_MAX));
+            ids.check(checks.counts());
             // A survivor that has joined the other history lacks what the disks bring back.
             // The epochs can be equal in both histories, so a serving survivor also has joined.
             if (epochs.equals(survivors.stream().map(Machine::currentEpoch).toList())
@@ -100,22 +102,27 @@ final class DiskLoss {
         checks.disksLost(emptied.stream().map(Machine::name).toList());
         machines.forEach(Machine::calm);
         machines.forEach(Machine::start);
-        long nextElectionMillis = 0;
+        awaitServing(machines, pass);
+    }
+
+    /**
+     * A leader with a quorum waits for initLimit before it begins a higher epoch. So the time in
+     * which a voter has promised more than the leader does not count, up to that limit.
+     */
+    static void awaitServing(List<Machine> machines, LongConsumer pass) {
+        MachineOptions options = machines.getFirst().options();
+        long initMillis = (long) options.tickMillis() * options.tuning().timers().initLimit();
+        long excused = 0;
         for (long waited = 0; !machines.stream().allMatch(Machine::isServing); waited += 100) {
-            if (waited > SERVES_WITHIN_MILLIS + nextElectionMillis) {
+            if (waited > SERVES_WITHIN_MILLIS + Math.min(excused, initMillis)) {
                 throw new Violation(DISKS_RETURN, "not all serve after " + waited + " ms");
             }
             pass.accept(100);
-            // A leader with a quorum waits for initLimit before it begins a higher epoch.
-            if (hasVoterPromisedMoreThanLeader()) {
-                MachineOptions options = machines.getFirst().options();
-                nextElectionMillis =
-                        (long) options.tickMillis() * options.tuning().timers().initLimit();
-            }
+            excused += hasVoterPromisedMoreThanLeader(machines) ? 100 : 0;
         }
     }
 
-    private boolean hasVoterPromisedMoreThanLeader() {
+    private static boolean hasVoterPromisedMoreThanLeader(List<Machine> machines) {
         long promised =
                 machines.stream()
                         .filter(each -> each.isUp() && !each.isServing())
@@ -135,6 +142,7 @@ final class DiskLoss {
                 survivor.crash();
             }
         }
+        ids.remember(survivors);
         if (!dice.oneIn(4)) {
             clients.forEach(SimulatedClient::restart);
         }

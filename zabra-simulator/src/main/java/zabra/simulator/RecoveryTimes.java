@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import zabra.consensus.zab.Role;
-import zabra.consensus.zab.Zab;
 import zabra.peer.ensemble.MemberView;
 import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
@@ -80,7 +79,7 @@ final class RecoveryTimes {
                     "every server serves after a start during a change of members",
                     OPEN_CHANGE_MILLIS,
                     () -> serveTogether(machines));
-        } else if (options.failoverMillis() > 0 && isElectionSplit()) {
+        } else if (options.failoverMillis() > 0 && isElectionSplit(machines)) {
             counts.excused(START);
             await(
                     "every server serves after a split election",
@@ -104,15 +103,28 @@ final class RecoveryTimes {
     }
 
     /**
-     * Whether an elected server waits for its quorum while a voter elects again. That server cannot
+     * Whether an elected server lacks its quorum while a voter elects again. That server cannot
      * give up at once, because its voters do the same if they cannot reach its quorum port.
      */
-    private boolean isElectionSplit() {
-        List<Zab> running =
-                machines.stream().filter(Machine::isUp).map(each -> each.member().zab()).toList();
+    static boolean isElectionSplit(List<Machine> machines) {
+        List<Machine> running = machines.stream().filter(each -> each.tree() != null).toList();
+        List<Machine> elected = running.stream().filter(each -> is(each, Role.LEADING)).toList();
         return machines.stream().noneMatch(Machine::isServing)
-                && running.stream().anyMatch(each -> each.role() == Role.LEADING)
-                && running.stream().anyMatch(each -> each.role() == Role.LOOKING);
+                && running.stream().anyMatch(each -> is(each, Role.LOOKING))
+                && !elected.isEmpty()
+                && elected.stream().noneMatch(leader -> hasQuorum(leader, running));
+    }
+
+    private static boolean hasQuorum(Machine leader, List<Machine> running) {
+        return Machine.areQuorum(
+                running.stream()
+                        .filter(each -> !is(each, Role.LOOKING))
+                        .filter(each -> each.member().zab().leader() == leader.sid())
+                        .toList());
+    }
+
+    private static boolean is(Machine machine, Role role) {
+        return machine.member().zab().role() == role;
     }
 
     private void silence(Machine leader) {
