@@ -103,6 +103,13 @@ final class SimulateCommand extends Subcommand {
                             + " disappear only if a plan says so.")
     private boolean operator;
 
+    @Option(
+            names = "--procedures",
+            description =
+                    "Install, update and replace servers as orchestrators do. Zabra must do as"
+                            + " well as ZooKeeper's rule, under which an empty voter votes at once.")
+    private boolean procedures;
+
     @Option(names = "--trace", description = "Print everything that happens.")
     private boolean trace;
 
@@ -131,6 +138,9 @@ final class SimulateCommand extends Subcommand {
             throw report.usage(
                     "--canary excludes --operator, --recipes, --lose-disks and --damage-files");
         }
+        if (procedures) {
+            return runProcedures();
+        }
         PrintWriter out = report.text();
         // A trace is printed while its run lasts.
         ParallelRuns.run(
@@ -156,6 +166,15 @@ final class SimulateCommand extends Subcommand {
                         .put("rareBranches", branches)
                         .put("rules", rules()));
         return failures == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private int runProcedures() {
+        boolean hasLength = faulty.toMillis() != SimulationOptions.FAULTY_MILLIS_DEFAULT;
+        if (canary || operator || recipes || loseDisks || damageFiles || servers > 0 || hasLength) {
+            throw report.usage("--procedures takes only --seed, --seeds, --trace and --threads");
+        }
+        boolean isGood = new ProcedureRuns(report, seed, seeds, trace).run(threads.count());
+        return isGood ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private JsonObject rules() {

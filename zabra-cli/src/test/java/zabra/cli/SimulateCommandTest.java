@@ -56,6 +56,17 @@ class SimulateCommandTest {
     }
 
     @Test
+    void proceduresPrintTheCountsOfBothRules() {
+        Run run = Run.of("simulate --procedures --seeds 3".split(" "));
+        assertThat(run.code()).isZero();
+        assertThat(run.out())
+                .startsWith("3 procedures from 1: 0 broken")
+                .containsPattern("[1-9]\\d*  of these, Zabra serves at the end")
+                .containsPattern("[1-9]\\d*  of these, ZooKeeper's rule serves at the end");
+        assertThat(Run.of("simulate --procedures --servers 3".split(" ")).code()).isEqualTo(2);
+    }
+
+    @Test
     void theSearchCountsItsSchedules() {
         Run run = Run.of("simulate search --script move --faults 0 --sample 2 --json".split(" "));
         assertThat(run.code()).isZero();

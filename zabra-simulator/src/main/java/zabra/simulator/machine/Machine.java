@@ -49,7 +49,6 @@ public final class Machine {
     private static final long START_GAP_MILLIS = 20;
 
     private final World world;
-    private final MachineOptions.Place place;
     private final String name;
     private final VirtualTime time;
     private final Trace trace;
@@ -65,6 +64,7 @@ public final class Machine {
     private final int lanes;
     private final boolean oneDirectory;
     private final NavigableSet<Long> startMillis = new TreeSet<>();
+    private MachineOptions.Place place;
     private MachineFiles files;
     private long wallOriginMillis;
 
@@ -445,6 +445,20 @@ public final class Machine {
     /** A command has replaced the files of the stopped server. */
     public void replaceFiles(SimulatedDisk data, SimulatedDisk log) {
         files = new MachineFiles(name, data, log);
+    }
+
+    /**
+     * Edits the configuration of the stopped server.
+     *
+     * @param members null for a single server
+     */
+    public void configure(Membership members, boolean reconfigEnabled) {
+        place = new MachineOptions.Place(sid(), members, reconfigEnabled);
+    }
+
+    /** What the running server has told its operator. */
+    public Notices notices() {
+        return server.notices();
     }
 
     /** The server as its configuration has it. Only in an ensemble. */

@@ -3,9 +3,12 @@ package zabra.simulator.machine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.Peer;
 import zabra.peer.durable.DataWriters;
@@ -81,6 +84,8 @@ final class ServerProcess {
     /** All there ever were. */
     private final List<SimulatedTransport> clients = new ArrayList<>();
 
+    private final Notices notices = new Notices();
+
     private boolean serving;
     private long shown = -1;
     private long durable;
@@ -117,7 +122,8 @@ final class ServerProcess {
         DataWriters files = new DataWriters(disks, machine.startOptions(), start, storageThreads);
         Snapshots snapshots = files.snapshots();
         saving = new SimulatedSnapshots(machine, snapshots, dice);
-        StartOutcome.Starts found = start.run(files, loaded -> saving.save(loaded.image()));
+        StartOutcome.Starts found =
+                tampering.started(start.run(files, loaded -> saving.save(loaded.image())), files);
         tree = found.tree();
         durable = found.recovered().lastZxid();
         if (tampering.savesWhatItFinds() && durable >= 0) {
@@ -232,6 +238,10 @@ final class ServerProcess {
         return tree;
     }
 
+    Notices notices() {
+        return notices;
+    }
+
     /** Only in an ensemble. */
     ZabAdapter member() {
         return peer.replica().member();
@@ -300,7 +310,18 @@ final class ServerProcess {
         }
 
         @Override
+        public void abstains(Optional<Abstention> why) {
+            notices.setAbstains(why.isPresent());
+        }
+
+        @Override
+        public void waitsFor(SortedSet<Long> voters) {
+            notices.setAwaited(voters);
+        }
+
+        @Override
         public void foreignData(long sid, boolean foreign) {
+            notices.setForeign(sid, foreign);
             if (foreign) {
                 // The manual gives the same advice for both messages.
                 machine.trace(Warnings.REFUSES + sid);

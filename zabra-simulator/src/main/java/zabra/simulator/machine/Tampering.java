@@ -1,7 +1,10 @@
 package zabra.simulator.machine;
 
+import java.io.IOException;
 import java.util.function.LongConsumer;
+import zabra.peer.durable.DataWriters;
 import zabra.peer.durable.Journal;
+import zabra.peer.durable.StartOutcome;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.port.Transport;
@@ -55,6 +58,12 @@ public interface Tampering {
     /** Where what comes from the other servers goes in server {@code sid}. */
     default EnsembleInbox inbox(long sid, EnsembleInbox inbox) {
         return inbox;
+    }
+
+    /** What a server begins with, if its start has found this in these files. */
+    default StartOutcome.Starts started(StartOutcome.Starts found, DataWriters files)
+            throws IOException {
+        return found;
     }
 
     /** Whether a server saves what it found at its start, committed or not, before it serves. */

@@ -2,7 +2,6 @@ package zabra.simulator.operator;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,8 +24,6 @@ import zabra.simulator.check.Violation;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.StoredTree;
 import zabra.storage.Disk;
-import zabra.storage.DiskFile;
-import zabra.storage.DiskFileStreams;
 import zabra.storage.RestoreMark;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.StorageException;
@@ -269,16 +266,8 @@ final class Terminal {
     }
 
     private void save() throws IOException {
-        SimulatedDisk copy = new SimulatedDisk(nextCopy());
-        for (SimulatedDisk disk : List.of(machine.disk(), machine.logDisk())) {
-            for (String name : disk.list()) {
-                try (DiskFile from = disk.openForRead(name);
-                        DiskFile to = copy.open(name)) {
-                    DiskFileStreams.input(from).transferTo(DiskFileStreams.output(to));
-                }
-            }
-        }
-        savedCopies.put(nextCopy(), copy);
+        savedCopies.put(
+                nextCopy(), StoredTrees.copy(nextCopy(), machine.disk(), machine.logDisk()));
         lastCopy++;
     }
 }
