@@ -107,10 +107,17 @@ public final class Comparison {
             case Step.Reconfigure(long sid, List<Long> voters) ->
                     connect(sid).forEach(client -> client.reconfigure(voters));
             case Step.Pause(long micros) -> awaitMicros(_ -> false, micros);
-            case Step.AwaitImok(long sid) ->
-                    await(each -> each.state(sid) != State.STARTING, PROCESS_MILLIS);
+            case Step.AwaitImok(long sid) -> awaitImok(sid);
             case Step.Compare() -> compare();
         }
+    }
+
+    /** The server that starts faster must not use that lead to join its ensemble. */
+    private void awaitImok(long sid) {
+        long end = zabra.nowMicros() + PROCESS_MILLIS * 1_000;
+        zabra.runUntil(() -> zabra.state(sid) != State.STARTING, end);
+        zabra.whileFrozen(
+                sid, () -> zooKeeper.runUntil(() -> zooKeeper.state(sid) != State.STARTING, end));
     }
 
     private void kill(long sid) throws IOException {

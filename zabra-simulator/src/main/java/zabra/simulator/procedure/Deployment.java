@@ -47,6 +47,9 @@ public interface Deployment {
     /** Lets time pass until the condition holds, but not beyond that moment. */
     void runUntil(BooleanSupplier condition, long micros);
 
+    /** Lets that server do nothing while the other deployment takes its time. */
+    void whileFrozen(long sid, Runnable wait);
+
     void start(long sid, List<Long> voters);
 
     /** Does not wait for the end. */

@@ -134,6 +134,12 @@ final class SimulatedDeployment implements Deployment {
         }
     }
 
+    /** The clock of this deployment stands still anyway. */
+    @Override
+    public void whileFrozen(long sid, Runnable wait) {
+        wait.run();
+    }
+
     @Override
     public void start(long sid, List<Long> voters) {
         machine(sid).configure(voters.isEmpty() ? null : members(voters), reconfigEnabled);

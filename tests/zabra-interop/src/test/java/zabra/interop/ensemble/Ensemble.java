@@ -121,6 +121,11 @@ public final class Ensemble implements AutoCloseable {
         return joiners.get(id);
     }
 
+    /** The line of this server in the shared configuration. */
+    String line(int id) {
+        return servers.stream().filter(line -> line.startsWith("server." + id + "=")).findAny().orElseThrow();
+    }
+
     /** Starts all members, and waits until they serve. */
     static Ensemble begin(Ensemble ensemble) {
         try {

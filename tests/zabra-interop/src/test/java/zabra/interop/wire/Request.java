@@ -126,6 +126,12 @@ public record Request(int type, byte[] body, String words) {
                 scheme + " " + text(auth));
     }
 
+    /** Replaces all members, whatever their version. */
+    public static Request reconfig(String members) {
+        JuteWriter out = new JuteWriter().writeString(null).writeString(null).writeString(members);
+        return of(OpCode.RECONFIG, out.writeLong(-1), members);
+    }
+
     /** MULTI or MULTI_READ of these, each with its own opcode. */
     public static Request multi(OpCode op, List<Request> parts) {
         JuteWriter out = new JuteWriter();
