@@ -139,13 +139,18 @@ final class Referee {
             return false;
         }
         for (long voter : excuse.awaited()) {
-            boolean mayHaveMore =
-                    zabra.state(voter) == State.DOWN
-                            ? mayHaveOnlyCopy(voter)
-                            : !lists(voter, sid)
-                                    && !zabra.writes(sid).containsAll(zabra.writes(voter));
-            if (mayHaveMore) {
+            if (zabra.state(voter) == State.DOWN && mayHaveOnlyCopy(voter)) {
                 return true;
+            }
+        }
+        for (long voter : excuse.awaited()) {
+            if (zabra.state(voter) != State.DOWN && !lists(voter, sid)) {
+                if (!zabra.writes(sid).containsAll(zabra.writes(voter))) {
+                    return true;
+                } else if (zabra.state(voter) == State.SERVING) {
+                    note(Count.WAIT_FOR_SERVER);
+                    return true;
+                }
             }
         }
         return false;

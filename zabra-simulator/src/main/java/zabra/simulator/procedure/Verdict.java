@@ -24,6 +24,7 @@ public record Verdict(Optional<Fault> fault, Map<Count, Long> counts) {
         ZABRA_KEEPS_MORE("procedures after which Zabra serves a write that ZooKeeper's rule lacks"),
         LATE("procedures in which Zabra serves only after a longer wait"),
         WAIT("exception: a wait for a named voter that may have more"),
+        WAIT_FOR_SERVER("of these, that voter serves with other members, and has no more yet"),
         FOREIGN("exception: a foreign disk stays out"),
         WRITES_STAY_OUT("of these, writes that ZooKeeper's rule serves stay out with that disk"),
         LOSS("fault: Zabra lacks a write that ZooKeeper's rule keeps"),
