@@ -40,7 +40,8 @@ final class ProcedureRuns {
                 index -> comparison.play(Procedure.draw(first + index), null),
                 this::count);
         StringBuilder text =
-                new StringBuilder("%d procedures from %d: %d broken".formatted(done, first, broken));
+                new StringBuilder(
+                        "%d procedures from %d: %d broken".formatted(done, first, broken));
         JsonObject sums = new JsonObject();
         for (Count count : Count.values()) {
             long sum = counts.getOrDefault(count, 0L);

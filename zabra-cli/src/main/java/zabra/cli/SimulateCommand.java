@@ -106,8 +106,8 @@ final class SimulateCommand extends Subcommand {
     @Option(
             names = "--procedures",
             description =
-                    "Install, update and replace servers as orchestrators do. Zabra must do as"
-                            + " well as ZooKeeper's rule, under which an empty voter votes at once.")
+                    "Install, update and replace servers as orchestrators do. Zabra must do as well"
+                            + " as ZooKeeper's rule, under which an empty voter votes at once.")
     private boolean procedures;
 
     @Option(names = "--trace", description = "Print everything that happens.")

@@ -7,6 +7,7 @@ import java.util.Set;
 import zabra.recovery.Plan;
 import zabra.simulator.check.Checks;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.StoredTree;
 import zabra.simulator.world.World;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
@@ -26,7 +27,7 @@ public final class StoredTrees {
 
     /** The writes in these files. Changes nothing. */
     public static Set<String> writes(Disk snapshots, Disk logs) throws IOException {
-        return Writers.in(Archive.treeIn(snapshots, logs));
+        return Writers.in(StoredTree.in(snapshots, logs));
     }
 
     /** A new disk with the files of these disks. */
@@ -61,7 +62,6 @@ public final class StoredTrees {
         Terminals terminals = new Terminals(world, checks, List.of(terminal), writers, leaders);
         Optional<Command.NewEpoch> command =
                 terminals.plan(terminal, archive.get(), archive.get().lastZxid());
-        return command.isPresent()
-                && terminals.type(terminal, command.get()) instanceof Plan;
+        return command.isPresent() && terminals.type(terminal, command.get()) instanceof Plan;
     }
 }

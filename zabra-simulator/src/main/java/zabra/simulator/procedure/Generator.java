@@ -39,7 +39,10 @@ final class Generator {
 
     Generator(long seed) {
         dice = new Dice(seed).named("procedure");
-        voters = LongStream.rangeClosed(1, dice.pick(List.of(2, 3, 3, 3, 3, 3, 4, 5))).boxed().toList();
+        voters =
+                LongStream.rangeClosed(1, dice.pick(List.of(2, 3, 3, 3, 3, 3, 4, 5)))
+                        .boxed()
+                        .toList();
     }
 
     Procedure procedure() {
@@ -207,7 +210,9 @@ final class Generator {
         steps.add(dice.oneIn(3) ? new Step.Stage(source, volume) : new Step.Copy(source, volume));
         write();
         List<Long> targets =
-                dice.oneIn(3) ? List.of(source) : shuffled(voters).subList(0, dice.oneIn(4) ? 2 : 1);
+                dice.oneIn(3)
+                        ? List.of(source)
+                        : shuffled(voters).subList(0, dice.oneIn(4) ? 2 : 1);
         (dice.nextBoolean() ? shuffled(running) : targets).forEach(this::end);
         targets.forEach(sid -> mount(sid, volume));
         startAll(voters);
@@ -243,7 +248,8 @@ final class Generator {
         List<Long> machines = LongStream.rangeClosed(1, Procedure.MACHINES).boxed().toList();
         int count = dice.oneIn(3) ? 2 : 1;
         List<Long> joining = shuffled(without(machines, voters)).subList(0, count);
-        List<Long> staying = shuffled(voters).subList(Math.min(count, voters.size() - 1), voters.size());
+        List<Long> staying =
+                shuffled(voters).subList(Math.min(count, voters.size() - 1), voters.size());
         if (voters.size() + count <= VOTERS_MAX && dice.oneIn(voters.size() - 1)) {
             return sorted(voters, joining);
         }

@@ -49,8 +49,6 @@ public record Procedure(String title, int startMillis, boolean reconfigEnabled, 
         String head =
                 "%s. A start takes %d ms, reconfigEnabled=%s"
                         .formatted(title, startMillis, reconfigEnabled);
-        return steps.stream()
-                .map(step -> "\n  " + step)
-                .collect(Collectors.joining("", head, ""));
+        return steps.stream().map(step -> "\n  " + step).collect(Collectors.joining("", head, ""));
     }
 }

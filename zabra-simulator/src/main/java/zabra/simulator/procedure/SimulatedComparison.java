@@ -59,7 +59,10 @@ public final class SimulatedComparison {
      */
     public String explain(Procedure procedure, @Nullable Consumer<String> sink) {
         Procedure shown =
-                play(procedure, null).fault().map(fault -> shrink(procedure, fault)).orElse(procedure);
+                play(procedure, null)
+                        .fault()
+                        .map(fault -> shrink(procedure, fault))
+                        .orElse(procedure);
         return play(shown, sink).fault().map(Fault::toString).orElse("no fault") + "\n" + shown;
     }
 

@@ -239,7 +239,8 @@ final class SimulatedDeployment implements Deployment {
                 Operation _ =
                         client.reconfigure(
                                 voters.stream()
-                                        .map(sid -> "server." + sid + "=" + Ensembles.candidate(sid))
+                                        .map(sid ->
+                                                "server." + sid + "=" + Ensembles.candidate(sid))
                                         .collect(Collectors.joining(",")));
             }
             time.after(REPLY_MILLIS * 1_000L, this::leave);

@@ -98,7 +98,11 @@ final class ProceduresTest {
                                         Optional.of(Abstention.DAMAGED),
                                         0);
                         return new StartOutcome.Abstains(
-                                found.tree(), found.recovered(), withState(found, damaged), false, Optional.empty());
+                                found.tree(),
+                                found.recovered(),
+                                withState(found, damaged),
+                                false,
+                                Optional.empty());
                     }
                 });
     }

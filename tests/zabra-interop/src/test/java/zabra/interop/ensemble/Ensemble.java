@@ -123,7 +123,10 @@ public final class Ensemble implements AutoCloseable {
 
     /** The line of this server in the shared configuration. */
     String line(int id) {
-        return servers.stream().filter(line -> line.startsWith("server." + id + "=")).findAny().orElseThrow();
+        return servers.stream()
+                .filter(line -> line.startsWith("server." + id + "="))
+                .findAny()
+                .orElseThrow();
     }
 
     /** Starts all members, and waits until they serve. */

@@ -53,7 +53,11 @@ final class RealDeployment implements Deployment, AutoCloseable {
 
     RealDeployment(Path directory, ServerKind kind, boolean reconfigEnabled) throws IOException {
         this.directory = directory;
-        options = ServerOptions.defaults().with("initLimit", "10").with("syncLimit", "5").with("reconfigEnabled", "" + reconfigEnabled);
+        options =
+                ServerOptions.defaults()
+                        .with("initLimit", "10")
+                        .with("syncLimit", "5")
+                        .with("reconfigEnabled", "" + reconfigEnabled);
         ensemble =
                 Ensemble.prepare(
                         directory,
@@ -95,7 +99,9 @@ final class RealDeployment implements Deployment, AutoCloseable {
         configured.put(sid, voters);
         try {
             member(sid)
-                    .configure(options.with("standaloneEnabled", "" + voters.isEmpty()), lines(voters));
+                    .configure(
+                            options.with("standaloneEnabled", "" + voters.isEmpty()),
+                            lines(voters));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -181,7 +187,10 @@ final class RealDeployment implements Deployment, AutoCloseable {
         Process process =
                 new ProcessBuilder(
                                 JavaCommand.of(
-                                        "zabra.cli.Main", Map.of(), 128, List.of(command.split(" "))))
+                                        "zabra.cli.Main",
+                                        Map.of(),
+                                        128,
+                                        List.of(command.split(" "))))
                         .directory(machine.directory().toFile())
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
@@ -234,7 +243,8 @@ final class RealDeployment implements Deployment, AutoCloseable {
                 client.enqueue(
                         -4,
                         Request.auth(
-                                "digest", ServerOptions.SUPER_AUTH.getBytes(StandardCharsets.UTF_8)));
+                                "digest",
+                                ServerOptions.SUPER_AUTH.getBytes(StandardCharsets.UTF_8)));
                 int _ = client.enqueue(Request.reconfig(String.join(",", lines(voters))));
                 client.flush();
             } catch (IOException lost) {

@@ -58,7 +58,9 @@ final class RealProceduresTest {
                 RealDeployment zooKeeper = deploy(ServerKind.REFERENCE, procedure)) {
             Verdict verdict = new Comparison(zabra, zooKeeper, PATIENCE).play(procedure, _ -> {});
             System.out.println("seed " + seed + ", " + procedure.title() + ": " + verdict.counts());
-            assertThat(verdict.fault()).as("seed %d in %s: %s", seed, directory, procedure).isEmpty();
+            assertThat(verdict.fault())
+                    .as("seed %d in %s: %s", seed, directory, procedure)
+                    .isEmpty();
         }
     }
 
