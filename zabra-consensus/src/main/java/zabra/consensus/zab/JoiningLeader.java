@@ -334,7 +334,7 @@ final class JoiningLeader implements Phase {
                 if (needsState || history.lastLogged() < 0) {
                     throw new Breach("it sent DIFF to a server that needs the whole state");
                 }
-                if (history.isDisputed()) {
+                if (needsComparison()) {
                     askForState();
                     return;
                 }
@@ -368,6 +368,18 @@ final class JoiningLeader implements Phase {
         }
     }
 
+    /**
+     * Whether equal zxids prove nothing. A machine that has run alone has the first zxids of every
+     * ensemble, and no digest shows the difference. The leader's vote may be older than its id.
+     */
+    private boolean needsComparison() {
+        return history.isDisputed()
+                || (leaderIsZabra
+                        && history.hasData()
+                        && member.voting().mayBeForeign(leader)
+                        && !member.replica().hasWrites());
+    }
+
     /** The last transaction of this server that the leader must have. */
     private long required() {
         if (!history.hasData()) {
@@ -383,7 +395,7 @@ final class JoiningLeader implements Phase {
             refuseEndingAt(zxid);
         } else if (!needsState
                 && !history.hasOnlyOwnProposalsAfter(zxid)
-                && (history.isDisputed() || history.lastLogged() - zxid > TRUNCATED_MAX)) {
+                && (needsComparison() || history.lastLogged() - zxid > TRUNCATED_MAX)) {
             askForState();
         } else {
             stage = LearningStage.TRUNCATING;

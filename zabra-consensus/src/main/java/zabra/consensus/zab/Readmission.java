@@ -119,8 +119,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
      * the files. Voters with different lists may then count too few votes of each other.
      */
     private Step besideQuorum(SortedSet<Long> withData) {
-        SortedSet<Long> withOtherList = new TreeSet<>(withData);
-        withOtherList.removeIf(voter -> !attendance.listsOtherVoters(voter, members.current()));
+        SortedSet<Long> withOtherList = withOtherList(withData);
         boolean showRealHistories =
                 withData.stream()
                         .allMatch(voter ->
@@ -230,6 +229,10 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
      * the real guard. A vote can name a shorter history; see {@link Candidacy}.
      */
     private Step support(Set<Long> withData, Proof proof) {
+        // A voter with another list may never get its quorum from this help.
+        if (!withOtherList(withData).isEmpty() && copyOrWait() instanceof Step.Copy copy) {
+            return copy;
+        }
         // The voters without a log help first, because the new epoch must be above their epochs.
         SortedSet<Long> withoutLog = others(Presence.WITHOUT_LOG);
         Set<Long> before = new TreeSet<>(withData);
@@ -283,6 +286,12 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
 
     private Notification vote(long voter) {
         return attendance.vote(voter).orElseThrow();
+    }
+
+    private SortedSet<Long> withOtherList(Set<Long> voters) {
+        SortedSet<Long> found = new TreeSet<>(voters);
+        found.removeIf(voter -> !attendance.listsOtherVoters(voter, members.current()));
+        return found;
     }
 
     private SortedSet<Long> missing() {

@@ -80,6 +80,11 @@ final class VoteFilter {
         return theirs != 0 && areOfDifferentEnsembles(member.replica().ensembleId(), theirs);
     }
 
+    /** Whether only one of the two servers is known to have an id, or the ids differ. */
+    boolean mayBeForeign(long server) {
+        return ensembles.getOrDefault(server, 0L) != member.replica().ensembleId();
+    }
+
     /** An id of 0 is not known. */
     static boolean areOfDifferentEnsembles(long id, long other) {
         return id != 0 && other != 0 && id != other;

@@ -121,6 +121,10 @@ final class Voting {
         return filter.ignores(from, vote);
     }
 
+    boolean mayBeForeign(long server) {
+        return filter.mayBeForeign(server);
+    }
+
     /** The elected leader lacks a transaction that this server knows to be committed. */
     void refuseLeader(String why) {
         filter.refuse(election.vote(), why);
