@@ -83,7 +83,7 @@ final class Looking implements Phase {
             member.voting().abstain(new Remains.Nothing());
             member.history().forget();
             member.look(
-                    "this server has no znodes, and the other voters have another ensemble's id, so"
+                    "this server has no znodes, and the other voters have data from elsewhere, so"
                             + " it now counts as empty");
         } else if (adopted) {
             member.voting().look();

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.election.Election;
+import zabra.protocol.Zxid;
 import zabra.protocol.quorum.HistoryEnd;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -55,6 +56,9 @@ final class VoteFilter {
     /** The id of the ensemble in each member's last vote. */
     private final Map<Long, Long> ensembles = new TreeMap<>();
 
+    /** The members whose last vote has offered the writes of a single server. */
+    private final Set<Long> ranAlone = new TreeSet<>();
+
     /** The last verdict that operators were told about each server. */
     private final Map<Long, Verdict> reported = new TreeMap<>();
 
@@ -70,6 +74,12 @@ final class VoteFilter {
     void noteEnsemble(long from, Notification vote) {
         if (member.roster().isMember(from)) {
             ensembles.put(from, vote.ensembleId());
+            ranAlone.remove(from);
+            if (vote.offeredZxid() > 0
+                    && Zxid.epoch(vote.offeredZxid()) == 0
+                    && vote.ensembleId() == 0) {
+                ranAlone.add(from);
+            }
             member.effects().foreignData(from, isForeign(from));
         }
     }
@@ -90,14 +100,21 @@ final class VoteFilter {
         return id != 0 && other != 0 && id != other;
     }
 
-    /** Whether a running voter has the id of another ensemble, and none has this server's id. */
-    boolean meetsOnlyOtherEnsembles() {
-        Set<Long> withId = new TreeSet<>(ensembles.keySet());
-        withId.removeIf(sid ->
-                ensembles.get(sid) == 0
-                        || !member.roster().isVoter(sid)
-                        || member.voting().election().isAbsent(sid));
-        return !withId.isEmpty() && withId.stream().allMatch(this::isForeign);
+    /**
+     * Whether a running voter has the data of another ensemble or of a single server, and none has
+     * this server's id.
+     */
+    boolean meetsOnlyOtherData() {
+        boolean other = false;
+        for (long sid : ensembles.keySet()) {
+            if (member.roster().isVoter(sid) && !member.voting().election().isAbsent(sid)) {
+                if (ensembles.get(sid) != 0 && !isForeign(sid)) {
+                    return false;
+                }
+                other |= isForeign(sid) || ranAlone.contains(sid);
+            }
+        }
+        return other;
     }
 
     private Verdict judge(long from, Notification vote) {

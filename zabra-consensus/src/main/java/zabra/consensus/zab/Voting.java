@@ -99,12 +99,13 @@ final class Voting {
     }
 
     /**
-     * Whether this server has a tree without writes, and meets only the data of other ensembles. A
-     * new machine that has run alone looks so.
+     * Whether this server has a tree without writes, and meets only data from elsewhere. A new
+     * machine that has run alone looks so.
      */
     boolean hasNothingToKeep() {
         History history = member.history();
-        return filter.meetsOnlyOtherEnsembles()
+        return filter.meetsOnlyOtherData()
+                && history.currentEpoch() > 0
                 && history.mayForget()
                 && !member.replica().hasWrites()
                 && !member.roster().quorums().containsQuorum(Set.of(member.sid()));
