@@ -50,27 +50,18 @@ final class EveryOperationTest {
             Set.of("/myid", "/overview", "/access/applies-rules");
 
     private static final Map<String, String> ARGUMENTS =
-            Map.of(
-                    "",
-                    "",
-                    "/VERDICT",
-                    "/y0000001",
-                    "/AGE",
-                    "/s0000001",
-                    "/WINDOW[/FILTER]",
-                    "/now",
-                    "/PATH",
-                    "/zookeeper",
-                    "/CURSOR/PATH",
-                    "/0",
-                    "[/QUERY]",
-                    "",
-                    "[/CONFIRMATION]",
-                    "",
-                    "/ID",
-                    "/0x7",
-                    "/N",
-                    "/9");
+            Map.ofEntries(
+                    Map.entry("", ""),
+                    Map.entry("/VERDICT", "/y0000001"),
+                    Map.entry("/AGE", "/s0000001"),
+                    Map.entry("/WINDOW[/FILTER]", "/now"),
+                    Map.entry("/PATH", "/zookeeper"),
+                    Map.entry("/CURSOR/PATH", "/0"),
+                    Map.entry("[/QUERY]", ""),
+                    Map.entry("[/CONFIRMATION]", ""),
+                    Map.entry("/ID", "/0x7"),
+                    Map.entry("/N", "/9"),
+                    Map.entry("/N[,N…]", "/8,9"));
 
     private static final Map<String, String> CONSOLE_CALLS =
             Map.ofEntries(

@@ -620,6 +620,7 @@ public final class ZabraServer implements AutoCloseable {
         handlers.bindStatus(facts, capacity, samples);
         handlers.bindLoad(new SessionControl(peer, listener, clock), clock);
         handlers.bindAccess(access);
+        handlers.bindGiveUp(events);
         followCertificates();
         Reloader reloader = newReloader();
         handlers.bindReload(reloader, forecast);

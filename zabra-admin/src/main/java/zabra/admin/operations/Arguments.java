@@ -3,8 +3,11 @@ package zabra.admin.operations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.admin.reports.LoadQuery;
 import zabra.admin.reports.NextFlags;
 import zabra.admin.reports.Reports;
@@ -36,6 +39,15 @@ public record Arguments<A>(String syntax, Function<A, String> writer, Parser<A> 
 
     static final Arguments<Long> SERVER =
             new Arguments<>("/N", sid -> "/" + sid, text -> Long.parseLong(value(text)));
+
+    static final Arguments<List<Long>> SERVERS =
+            new Arguments<>(
+                    "/N[,N…]",
+                    sids ->
+                            sids.stream()
+                                    .map(String::valueOf)
+                                    .collect(Collectors.joining(",", "/", "")),
+                    text -> Stream.of(value(text).split(",", -1)).map(Long::valueOf).toList());
 
     static final Arguments<String> CONFIRMATION =
             new Arguments<>(

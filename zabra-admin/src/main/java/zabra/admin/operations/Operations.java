@@ -7,6 +7,7 @@ import java.util.Set;
 import zabra.admin.operations.Operation.Trait;
 import zabra.admin.reports.AccessReports;
 import zabra.admin.reports.Diagnostics;
+import zabra.admin.reports.GiveUp;
 import zabra.admin.reports.LeaderMove;
 import zabra.admin.reports.LoadQuery;
 import zabra.admin.reports.NextFlags;
@@ -205,6 +206,24 @@ public final class Operations {
                     new Effect.Changes("moveLeader"),
                     "makes server N the leader",
                     Trait.NEEDS_QUORUM);
+
+    public static final Operation<List<Long>, GiveUp> CHECK_GIVE_UP =
+            declare(
+                    "/check-give-up",
+                    Arguments.SERVERS,
+                    GiveUp.class,
+                    Right.ADMINISTRATOR,
+                    Effect.LOOKS,
+                    "whether the server could give up these absent voters");
+
+    public static final Operation<List<Long>, GiveUp> GIVE_UP =
+            declare(
+                    "/give-up",
+                    Arguments.SERVERS,
+                    GiveUp.class,
+                    Right.ADMINISTRATOR,
+                    new Effect.Changes("giveUp"),
+                    "the server stops waiting for these absent voters, which may lose writes");
 
     public static final Operation<None, None> APPLIES_RULES =
             declare(

@@ -201,7 +201,7 @@ public final class Findings {
     }
 
     /** Such as {@code zone a}, or {@code zones a, b or c}. */
-    static String named(String noun, Collection<?> items, String conjunction) {
+    public static String named(String noun, Collection<?> items, String conjunction) {
         List<String> all = items.stream().map(Object::toString).toList();
         if (all.size() == 1) {
             return noun + " " + all.getFirst();

@@ -84,10 +84,7 @@ record LostQuorum(Optional<Membership> members, List<MemberStatus> servers, bool
         }
         if (action().isPresent() && !waits().waiting().isEmpty()) {
             return FindingKind.ENSEMBLE_NO_QUORUM.found(
-                    text + waits().sentences(),
-                    action().get()
-                            + " If its data is lost for good, see"
-                            + " docs/recovery.md#a-server-waits-for-others");
+                    text + waits().sentences(), action().get() + " " + waits().secondChoice());
         }
         // The command may reach servers that cannot reach each other.
         return FindingKind.ENSEMBLE_NO_QUORUM.found(
@@ -101,8 +98,8 @@ record LostQuorum(Optional<Membership> members, List<MemberStatus> servers, bool
                 && !isQuorum(one -> one.mode() == Mode.SEARCHING);
     }
 
-    private WaitingVoters waits() {
-        return new WaitingVoters(members, servers);
+    private VoterWaits waits() {
+        return new VoterWaits(members, servers);
     }
 
     /** The sentence that says what ends the outage; empty if the answers do not show that. */

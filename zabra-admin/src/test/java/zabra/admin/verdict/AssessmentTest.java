@@ -383,6 +383,52 @@ final class AssessmentTest {
         assertThat(firstText()).contains("Server 2 lacks data, and waits for server 3");
     }
 
+    private Optional<String> whyNotWithout(Long... sids) {
+        return new VoterWaits(
+                        Optional.of(Membership.parse(lines)),
+                        servers.keySet().stream().map(this::status).toList())
+                .whyNotWithout(List.of(sids));
+    }
+
+    private void assertRefusesToGiveUpThird(String why) {
+        assertThat(whyNotWithout(3L).orElseThrow()).contains(why);
+        assertThat(assess().findings().getFirst().remedy()).doesNotContain("give-up 3 zoo.cfg");
+    }
+
+    @Test
+    void theSecondChoiceIsNamedOnlyIfItIsPossible() {
+        secondWaitsForThird(MemberStatus.Obstacle.PORT_CLOSED);
+        assertThat(whyNotWithout(3L)).isEmpty();
+        assertThat(assess().findings().getFirst().remedy())
+                .endsWith("may lose writes: zabra ensemble give-up 3 zoo.cfg");
+
+        server(1).abstains =
+                Optional.of(new ServerFacts.Abstains("it is damaged", List.of(), false));
+        assertRefusesToGiveUpThird("Server 1 does not vote, because it is damaged");
+        server(1).abstains = Optional.empty();
+        server(2).abstains = Optional.empty();
+        assertRefusesToGiveUpThird("No server says that it waits for server 3");
+        server(2).whyIdle = "It waits for server 3, which may have writes.";
+        assertRefusesToGiveUpThird("Server 2 waits, and runs an older release");
+        server(1).unseen = Optional.of(Mode.SILENT);
+        assertRefusesToGiveUpThird("are no quorum");
+        server(3).unseen = Optional.empty();
+        assertRefusesToGiveUpThird("Server 3 runs");
+    }
+
+    @Test
+    void allAbsentVotersMustBeGivenUpTogether() {
+        ensemble(5, "");
+        secondWaitsForThird(MemberStatus.Obstacle.PORT_CLOSED);
+        server(5).unseen = Optional.of(Mode.SILENT);
+        server(2).abstains =
+                Optional.of(new ServerFacts.Abstains("it has no data", List.of(3L, 5L), true));
+        assertRefusesToGiveUpThird("also wait for server 5");
+        assertThat(whyNotWithout(3L, 5L)).isEmpty();
+        assertThat(whyNotWithout(3L, 5L, 6L)).contains("Server 6 is no voter of this ensemble.");
+        assertThat(assess().findings().getFirst().remedy()).endsWith("give-up 3 5 zoo.cfg");
+    }
+
     @Test
     void theReleasedTextOfAWaitGivesTheSameAction() {
         secondWaitsForThird(MemberStatus.Obstacle.PORT_CLOSED);

@@ -21,12 +21,15 @@ import zabra.json.JsonObject;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
+import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.LocalTarget;
+import zabra.tools.connect.Purpose;
 import zabra.tools.ensemble.ChangeRequest;
 import zabra.tools.ensemble.ChangeRunner;
 import zabra.tools.ensemble.EnsembleAdmin;
 import zabra.tools.ensemble.EnsembleReport;
+import zabra.tools.ensemble.GiveUpRun;
 import zabra.tools.ensemble.MembershipChange;
 import zabra.tools.ensemble.RemoteEnsemble;
 
@@ -38,7 +41,10 @@ import zabra.tools.ensemble.RemoteEnsemble;
             "",
             "Clients go on meanwhile. A change ends when the ensemble serves with its new members."
                 + " Until then you may press Ctrl-C at any time: the change is made as a whole or"
-                + " not at all."
+                + " not at all.",
+            "",
+            "In an outage, give-up ends the wait of empty voters for an absent voter. It says what"
+                    + " may be lost, and asks."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -58,7 +64,8 @@ import zabra.tools.ensemble.RemoteEnsemble;
             "  zabra ensemble remove 4 zoo.cfg    as the user of a server on this machine",
             "  zabra ensemble promote 6           an observer becomes a voter",
             "  zabra ensemble demote 6            a voter becomes an observer",
-            "  zabra ensemble lead 2 zoo.cfg      server 2 becomes the leader"
+            "  zabra ensemble lead 2 zoo.cfg      server 2 becomes the leader",
+            "  zabra ensemble give-up 3 zoo.cfg   the others stop waiting for server 3"
         })
 public final class EnsembleCommand extends Subcommand {
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -69,8 +76,8 @@ public final class EnsembleCommand extends Subcommand {
             paramLabel = "ACTION",
             preprocessor = ConnectionOptions.InsteadOfAction.class,
             description =
-                    "One of add, remove, replace, promote, demote and lead. Without it: show the"
-                            + " members.")
+                    "One of add, remove, replace, promote, demote, lead and give-up. Without it:"
+                            + " show the members.")
     private ChangeRequest.Action action;
 
     @Parameters(
@@ -93,6 +100,11 @@ public final class EnsembleCommand extends Subcommand {
     private boolean dryRun;
 
     @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask before give-up, which may lose acknowledged writes.")
+    private boolean yes;
+
+    @Option(
             names = "--observer-first",
             description =
                     "Add a new server as an observer before it connects. Servers that log in to"
@@ -105,8 +117,8 @@ public final class EnsembleCommand extends Subcommand {
             defaultValue = "10m",
             converter = Durations.Seconds.class,
             description =
-                    "How long a new server may take to start and to copy the data (10m). A bare"
-                            + " number is seconds.")
+                    "How long a new or waiting server may take to start and to copy the data (10m)."
+                            + " A bare number is seconds.")
     private Duration timeout;
 
     @Override
@@ -116,6 +128,42 @@ public final class EnsembleCommand extends Subcommand {
                 && ConnectionOptions.isPlace(words.getLast())) {
             connection.takeLocal(words.removeLast());
         }
+        return action == ChangeRequest.Action.GIVE_UP ? giveUp() : showOrChange();
+    }
+
+    private int giveUp() throws IOException, InterruptedException {
+        List<Long> absent;
+        try {
+            absent = ChangeRequest.numbers(action, words);
+        } catch (IllegalArgumentException e) {
+            throw report.usage(e.getMessage(), e);
+        }
+        connection.announce();
+        try (AdminClient servers = new AdminClient(endpoints(), Purpose.MEMBERS)) {
+            GiveUpRun run = new GiveUpRun(servers, absent);
+            ChangeRunner.DryRun plan = run.plan();
+            if (dryRun) {
+                return show(plan);
+            }
+            if (!plan.possible()) {
+                throw new IOException(String.join(" ", plan.lines()) + " Nothing was changed");
+            }
+            plan.lines().forEach(report::say);
+            if (!yes) {
+                report.confirm();
+            }
+            try (var _ =
+                    new ShutdownHook(() -> report.err().println("\nStopped. " + run.state()))) {
+                run.apply(timeout, PAUSE, report::progress);
+            }
+            report.result(
+                    () -> new JsonObject().put("givenUp", absent),
+                    () -> "Done. Clients can write again.");
+            return 0;
+        }
+    }
+
+    private int showOrChange() throws IOException, InterruptedException {
         Optional<ChangeRequest> request;
         try {
             request = Optional.ofNullable(action).map(what -> ChangeRequest.parse(what, words));

@@ -29,7 +29,8 @@ public record ChangeRequest(
         REPLACE("N M='HOST:QUORUMPORT:ELECTIONPORT;CLIENTPORT'"),
         PROMOTE("N"),
         DEMOTE("N"),
-        LEAD("N");
+        LEAD("N"),
+        GIVE_UP("N [N…]");
 
         private final String arguments;
 
@@ -39,7 +40,13 @@ public record ChangeRequest(
 
         /** The syntax of the command. */
         String usage() {
-            return "zabra ensemble " + name().toLowerCase(Locale.ROOT) + " " + arguments;
+            return "zabra ensemble " + this + " " + arguments;
+        }
+
+        /** As the user types it. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         private int count() {
@@ -70,6 +77,18 @@ public record ChangeRequest(
                             + " no change of the members: start it with an empty data directory.");
         }
         return new ChangeRequest(action, server, Optional.of(newcomer), ROLE.matcher(text).find());
+    }
+
+    /**
+     * Reads the words after an action that takes the numbers of one or more servers.
+     *
+     * @throws IllegalArgumentException says what is wrong
+     */
+    public static List<Long> numbers(Action action, List<String> words) {
+        if (words.isEmpty()) {
+            throw new IllegalArgumentException("Expected: " + action.usage());
+        }
+        return words.stream().map(word -> number(word, action)).distinct().sorted().toList();
     }
 
     private static Member newcomer(String text, Action action) {

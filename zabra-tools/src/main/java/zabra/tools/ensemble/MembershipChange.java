@@ -46,8 +46,8 @@ public record MembershipChange(
             case REPLACE -> replace(request, present);
             case PROMOTE -> role(request.server(), Role.PARTICIPANT, present);
             case DEMOTE -> role(request.server(), Role.OBSERVER, present);
-            case LEAD ->
-                    throw new IllegalArgumentException("a move of the leader changes no member");
+            case LEAD, GIVE_UP ->
+                    throw new IllegalArgumentException(request.action() + " changes no member");
         };
     }
 

@@ -40,6 +40,7 @@ import zabra.server.selfcheck.checklist.OwnFacts;
 import zabra.server.selfcheck.forecast.Forecast;
 import zabra.server.selfcheck.metrics.ChartSamples;
 import zabra.server.telemetry.events.MoveMessages;
+import zabra.server.telemetry.events.ServerEvents;
 import zabra.server.telemetry.events.Timeline;
 import zabra.server.telemetry.status.ServerStatus;
 import zabra.server.views.words.MonitorReport;
@@ -83,6 +84,12 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
                 Operations.OVERVIEW, (_, caller) -> overview(caller, capacity.report(), samples));
         dispatcher.bind(Operations.CHECK_LEADER, (sid, _) -> move(new MoveLeader(sid, true)));
         dispatcher.bind(Operations.MOVE_LEADER, this::moveLeader);
+    }
+
+    public void bindGiveUp(ServerEvents events) {
+        AbsentVoters absent = new AbsentVoters(peer, events);
+        dispatcher.bind(Operations.CHECK_GIVE_UP, (sids, _) -> absent.check(sids));
+        dispatcher.bind(Operations.GIVE_UP, absent::giveUp);
     }
 
     public void bindLoad(SessionControl sessions, Clock clock) {

@@ -255,6 +255,11 @@ public final class QuorumMonitor {
                                 why != Abstention.DAMAGED && why != Abstention.RESTORED));
     }
 
+    /** Whether that member answers on its election connection. */
+    boolean hears(long other) {
+        return contacts.get().stream().anyMatch(one -> one.sid() == other && one.answers());
+    }
+
     private List<Long> awaited() {
         return abstention.filter(this::looksWithoutData).isPresent() ? awaited : List.of();
     }

@@ -215,6 +215,11 @@ public final class ServerEvents implements PeerEvents {
         return quorum.whyUnconfirmed();
     }
 
+    /** Whether that member answers on its election connection with this member. */
+    public boolean hears(long sid) {
+        return quorum.hears(sid);
+    }
+
     /** Empty while this server votes, and for a standalone server. */
     public Optional<ServerFacts.Abstains> abstains() {
         return quorum == null ? Optional.empty() : quorum.abstains();
