@@ -223,7 +223,7 @@ public final class QuorumMonitor {
                 + membership.voters().size()
                 + " voters answer."
                 + (quorum && awaited().isEmpty() ? state() : "")
-                + abstention.map(this::describe).orElse("")
+                + abstention.map(why -> describe(why, answering)).orElse("")
                 + String.join("", missing)
                 + (!quorum && membership.hasSameMembers(membersAtStart)
                         ? String.join("", startNotes)
@@ -268,27 +268,29 @@ public final class QuorumMonitor {
         return why != Abstention.RESTORED && view.role() == Role.LOOKING;
     }
 
-    private String describe(Abstention why) {
+    private String describe(Abstention why, Set<Long> answering) {
         String text = " This server does not vote, because " + why.text() + ".";
         if (!looksWithoutData(why)) {
             return text;
         }
         List<Long> voters = awaited;
-        String servers =
-                (voters.size() == 1 ? "server " : "servers ")
-                        + voters.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        String advice =
-                voters.isEmpty()
-                        ? " If no leader comes, see"
-                        : " It waits for %s, which may have writes that the other voters lack."
-                                        .formatted(servers)
-                                + " Start or restart %s with the server.N lines of this server."
-                                        .formatted(servers)
-                                + " It is server "
-                                + sid
-                                + " by its file myid: correct that file if the number is wrong."
-                                + " See";
+        List<Long> present = answering.stream().filter(other -> other != sid).toList();
+        String advice = " If no leader comes, see";
+        if (!voters.isEmpty()) {
+            advice =
+                    (" It waits for %1$s, which may have writes that the other voters lack. Start"
+                         + " or restart %1$s with the server.N lines of this server. It is server"
+                         + " %2$d by its file myid: correct that file if the number is wrong. See")
+                            .formatted(names(voters), sid);
+        } else if (!present.isEmpty()) {
+            advice = " It waits for an election with " + names(present) + "." + advice;
+        }
         return text + advice + " \"A server waits for others\" in docs/recovery.md.";
+    }
+
+    private static String names(List<Long> sids) {
+        return (sids.size() == 1 ? "server " : "servers ")
+                + sids.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     /** Describes the state of a member that reaches a quorum but does not serve. */

@@ -159,6 +159,8 @@ class QuorumMonitorTest {
     void namesTheAwaitedVotersOnlyWhileItLooksForALeader() {
         assertThat(watch.abstains()).isEmpty();
         watch.abstains(Optional.of(Abstention.EMPTY));
+        contacts = List.of(new Contact(2, "10.0.0.2:3888", true, ""), SILENT);
+        assertThat(watch.whyIdle()).contains("It waits for an election with server 2.");
         watch.waitsFor(new TreeSet<>(List.of(3L)));
         assertThat(watch.abstains()).contains(new Abstains("it has no data", List.of(3L), true));
         assertThat(watch.whyIdle()).contains("It waits for server 3");
