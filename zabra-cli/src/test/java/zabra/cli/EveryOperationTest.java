@@ -164,6 +164,15 @@ final class EveryOperationTest {
     }
 
     @Test
+    void aServerThatDoesNotWaitGivesUpNobody() throws InterruptedException {
+        assertThat(
+                        new String(
+                                clients.get("ann").get("/zookeeper/zabra/give-up/3").await().data(),
+                                UTF_8))
+                .contains("\"succeeded\":false", "it does not wait for server 3");
+    }
+
+    @Test
     void aMemberRefusesACallForAnotherMember() throws IOException {
         assertThat(observer.ask("{'service':'facts','to':2}"))
                 .contains("server 1 answers at its quorum address");

@@ -118,9 +118,12 @@ final class GiveUpPageTest extends ThreeServers {
     private void startSecondAndAwaitItsWait() throws Exception {
         start(2);
         Await.until(
-                "server 2 waits",
+                "server 2 has its copy, and waits",
                 TIMEOUT,
-                () -> shell.type(place(1), "zabra status zoo.cfg || true").contains(GIVE_UP));
+                () -> {
+                    String status = shell.type(place(1), "zabra status zoo.cfg || true");
+                    return status.contains(GIVE_UP) && status.contains("its copy may lack");
+                });
     }
 
     private String failing(int exitCode, String command) throws Exception {
