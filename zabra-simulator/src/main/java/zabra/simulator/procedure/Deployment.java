@@ -20,7 +20,7 @@ public interface Deployment {
     }
 
     /**
-     * What a running server that does not serve says about that.
+     * What a running server knows of the members, and says while it does not serve.
      *
      * @param memberships the voters of each membership that the server knows
      * @param abstains whether the server has no data with which it may vote
@@ -74,6 +74,6 @@ public interface Deployment {
     /** The znodes of clients that the server serves, or else those on its volume. */
     Set<String> writes(long sid) throws IOException;
 
-    /** Only for a server that answers {@code ruok}, and only under Zabra's rule. */
+    /** Only for a server that has started, and only under Zabra's rule. */
     Excuse excuse(long sid) throws IOException;
 }

@@ -145,7 +145,7 @@ final class Referee {
         }
         for (long voter : excuse.awaited()) {
             if (zabra.state(voter) != State.DOWN && !lists(voter, sid)) {
-                if (!zabra.writes(sid).containsAll(zabra.writes(voter))) {
+                if (!writesBeside(sid).containsAll(zabra.writes(voter))) {
                     return true;
                 } else if (zabra.state(voter) == State.SERVING) {
                     note(Count.WAIT_FOR_SERVER);
@@ -154,6 +154,17 @@ final class Referee {
             }
         }
         return false;
+    }
+
+    /** The writes of the running servers that count this one as a voter. */
+    private Set<String> writesBeside(long sid) throws IOException {
+        Set<String> writes = new TreeSet<>();
+        for (long other = 1; other <= Procedure.MACHINES; other++) {
+            if (zabra.state(other) != State.DOWN && lists(other, sid)) {
+                writes.addAll(zabra.writes(other));
+            }
+        }
+        return writes;
     }
 
     /** Whether a quorum of a known membership has this voter, and no running voter with data. */

@@ -28,6 +28,7 @@ import zabra.simulator.operator.StoredTrees;
 import zabra.simulator.search.SmallEnsemble;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.VirtualTime;
+import zabra.simulator.world.World;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
@@ -185,7 +186,10 @@ final class SimulatedDeployment implements Deployment {
         wipe(STAGING);
         Machine staging = machine(STAGING);
         staging.configure(members(List.of(STAGING)), false);
-        if (StoredTrees.restore(servers.world(), servers.checks(), machine(sid), staging)) {
+        World shared = servers.world();
+        // Each plan must draw another id.
+        World world = new World(time, shared.trace(), shared.dice().named(volume), shared.network());
+        if (StoredTrees.restore(world, servers.checks(), machine(sid), staging)) {
             staging.start();
             if (!servers.runUntil(staging::isServing, 10 * REPLY_MILLIS)
                     || !connect(STAGING).orElseThrow().create(Step.Stage.WRITE)) {
