@@ -139,7 +139,9 @@ public final class Election {
                 next instanceof Standing.Supports supports
                         ? Math.min(Math.max(vote.round(), supports.least().round()) + 1, ROUND_MAX)
                         : vote.round() + 1;
-        initial = roster.votes() ? next.firstChoice(sid, number) : none(number);
+        // An observer's vote would hide that a proposed voter runs, and has no data.
+        boolean chooses = abstains() || supports() ? roster.isInElectorate() : roster.votes();
+        initial = chooses ? next.firstChoice(sid, number) : none(number);
         begin(Phase.ELECTING, nowMillis);
         // If this server alone is a quorum, the next tick decides.
         reckon(nowMillis);

@@ -111,6 +111,11 @@ public final class Roster {
         return isVoter(sid);
     }
 
+    /** Whether this server votes, or would vote after a change of which it has heard. */
+    public boolean isInElectorate() {
+        return electorate.voters().contains(sid);
+    }
+
     /**
      * Whether this server is an observer. A server that belongs to no membership is not: it follows
      * without a vote, so that it can become a voter at once.

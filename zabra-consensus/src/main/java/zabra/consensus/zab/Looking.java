@@ -74,7 +74,7 @@ final class Looking implements Phase {
 
     @Override
     public void voted(long from, Notification notification) {
-        boolean adopted = member.voting().learnMembers(from, notification);
+        boolean votesAgain = member.voting().learnMembers(from, notification);
         if (keepsVotes()) {
             return;
         }
@@ -85,7 +85,7 @@ final class Looking implements Phase {
             member.look(
                     "this server has no znodes, and the other voters have data from elsewhere, so"
                             + " it now counts as empty");
-        } else if (adopted) {
+        } else if (votesAgain) {
             member.voting().look();
         } else if (member.roster().isVoter(from) && isChosenBy(from, notification)) {
             chosenSince = Math.min(chosenSince, member.now());

@@ -10,7 +10,6 @@ import zabra.consensus.election.Remains;
 import zabra.consensus.election.Standing;
 import zabra.consensus.election.VoteOrder;
 import zabra.consensus.quorum.Memberships;
-import zabra.consensus.quorum.Quorums;
 import zabra.consensus.zab.Attendance.Presence;
 import zabra.protocol.quorum.Notification;
 
@@ -74,10 +73,14 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
 
     /** Whether the present voters are a quorum, and those with data are none. */
     boolean lacksOnlyData() {
-        Quorums quorums = members.quorums();
         return others(Presence.SETTLED).isEmpty()
-                && !quorums.containsQuorum(others(Presence.WITH_DATA))
-                && quorums.containsQuorum(allBut(missing()));
+                && !canElect(others(Presence.WITH_DATA))
+                && members.quorums().containsQuorum(allBut(missing()));
+    }
+
+    /** The best voter may have logged a change, and then needs a quorum of each membership. */
+    private boolean canElect(Set<Long> voters) {
+        return members.electorate().containsQuorum(voters);
     }
 
     Step next() {
@@ -87,7 +90,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
             // If too few voters have a leader, they may need a restart with the new members.
             return members.quorums().containsQuorum(settled) ? FOR_LEADER : waitFor(settled);
         }
-        if (members.quorums().containsQuorum(withData)) {
+        if (canElect(withData)) {
             return besideQuorum(withData);
         }
         if (!lacksOnlyData()) {
@@ -243,7 +246,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
             before.addAll(others(Presence.EMPTY, Presence.ABSTAINING).headSet(own.sid));
         }
         // An earlier helper may have settings or a release with which it never helps.
-        if (members.quorums().containsQuorum(before) && waitedMillis < SILENT_MILLIS) {
+        if (canElect(before) && waitedMillis < SILENT_MILLIS) {
             return new Step.Wait(new TreeSet<>(), SILENT_MILLIS);
         }
         return supportBest(withData, proof);

@@ -175,24 +175,29 @@ final class Voting {
         return lacksData() && member.roster().electorate().voters().contains(other);
     }
 
-    /** Whether this server is a voter that must copy a state, or be admitted, before it votes. */
+    /**
+     * Whether this server is a voter that must copy a state, or be admitted, before it votes. An
+     * open change may need this server, although the members in force do not have it.
+     */
     private boolean lacksData() {
-        return !member.history().isVoting() && member.roster().votes();
+        return !member.history().isVoting() && member.roster().isInElectorate();
     }
 
     /**
      * While this server looks for a leader, it learns from a vote who belongs to the ensemble, and
      * who will if a change is finished.
      *
-     * @return whether other members are in force than this server knew
+     * @return whether this server must vote again, because other members are in force than it knew,
+     *     or because it now counts as a voter without data
      */
     boolean learnMembers(long from, Notification notification) {
         if (filter.isForeign(from)) {
             return false;
         }
+        boolean lackedData = lacksData();
         boolean adopted = adopt(from, notification);
         hear(from, notification);
-        return adopted;
+        return adopted || lacksData() != lackedData;
     }
 
     /** A voter tells about a change that it has logged. This server may lack it. */
