@@ -23,5 +23,11 @@
             <artifactId>zabra-protocol</artifactId>
             <version>${project.version}</version>
         </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-fixtures</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>
