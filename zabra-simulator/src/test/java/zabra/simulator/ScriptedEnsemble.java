@@ -67,12 +67,24 @@ class ScriptedEnsemble extends TamperedLinks {
             MemberOptions sessions,
             boolean shortOfMemory,
             MachineOptions.WriterLimits writer) {
-        this(seed, 3, sessions, shortOfMemory, writer);
+        this(seed, 3, sessions, shortOfMemory, writer, FAILOVER_MILLIS);
     }
 
     static ScriptedEnsemble ofVoters(long seed, int voters) {
-        return new ScriptedEnsemble(
-                seed, voters, MemberOptions.DEFAULT, false, MachineOptions.WriterLimits.REAL);
+        return new ScriptedEnsemble(seed, voters, FAILOVER_MILLIS);
+    }
+
+    /**
+     * @param failoverMillis 0 switches the fast failover off
+     */
+    ScriptedEnsemble(long seed, int voters, int failoverMillis) {
+        this(
+                seed,
+                voters,
+                MemberOptions.DEFAULT,
+                false,
+                MachineOptions.WriterLimits.REAL,
+                failoverMillis);
     }
 
     private ScriptedEnsemble(
@@ -80,7 +92,8 @@ class ScriptedEnsemble extends TamperedLinks {
             int voters,
             MemberOptions sessions,
             boolean shortOfMemory,
-            MachineOptions.WriterLimits writer) {
+            MachineOptions.WriterLimits writer,
+            int failoverMillis) {
         // A leader keeps two transactions in memory, so a learner that lags far gets a snapshot.
         MachineOptions options =
                 new MachineOptions(
@@ -92,7 +105,7 @@ class ScriptedEnsemble extends TamperedLinks {
                         sessions,
                         EPOCH_LENGTH,
                         shortOfMemory ? MachineOptions.Memory.SHORT : MachineOptions.Memory.PLENTY,
-                        FAILOVER_MILLIS,
+                        failoverMillis,
                         Tuning.USUAL);
         Membership members =
                 Membership.majority(
