@@ -149,6 +149,7 @@ final class OrdinaryStartsTest extends RealMembers {
             awaitServing(3);
             WireClient.open(ports.get(2)).close();
         }
+        write(3);
         stop();
         Path foreign = moveAway(3);
         for (int sid = 1; sid <= 2; sid++) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import zabra.consensus.zab.Autocreate;
 import zabra.fixtures.PlantedBug;
+import zabra.peer.ensemble.RareBranch;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.ScriptedClient;
@@ -110,6 +111,7 @@ final class LostDataScenariosTest {
         "a waiting voter copies nothing, A_ROLLING_UPDATE_WITHOUT_VOLUMES",
         "a start drops the copy, A_COPY_OUTLIVES_A_RESTART_AND_IS_PASSED_ON",
         "a copy has only the delivered transactions, A_COPY_HAS_THE_END_OF_THE_LOG",
+        "no epochs are skipped for a voter that was given up, AN_OPERATOR_GIVES_UP_THE_THIRD",
         "a first start needs all voters, TWO_OF_THREE_BEGIN",
         "no server knows its ensemble, A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE"
     })
@@ -192,11 +194,14 @@ final class LostDataScenariosTest {
             write("/a");
             ensemble.killAll();
             all.get(3).replaceDisk();
+
             ensemble.start(all.get(1), all.get(2), all.get(3));
             assertAllHave("/a");
             assertThat(ensemble.sent(QuorumMessage.AckEpoch.class))
-                    .contains(
-                            new QuorumMessage.AckEpoch(0, QuorumMessage.AckEpoch.WITHOUT_HISTORY));
+                    .anyMatch(ack -> ack.currentEpoch() == QuorumMessage.AckEpoch.WITHOUT_HISTORY);
+            // The voter has copied the tree before the election, and needs no second copy.
+            assertThat(ensemble.sent(QuorumMessage.CopyRequest.class)).hasSize(1);
+            assertThat(ensemble.branches()).containsEntry(RareBranch.SNAPSHOT_SYNC, 1L);
         }
 
         void copyTheSurvivor() {
@@ -416,8 +421,14 @@ final class LostDataScenariosTest {
             assertAllHave("/b");
         }
 
+        /** The third voter has seen more elections than the survivor. */
         void giveUpTheThird(Autocreate autocreate) {
             write("/a");
+            for (int start = 0; start < 5; start++) {
+                ensemble.killAll();
+                ensemble.start(all.get(1), all.get(2));
+                write("/lost" + start);
+            }
             ensemble.judgingNothing().killAll();
             all.forEach(each -> each.setAutocreate(autocreate));
             Machine empty = all.get(1);
@@ -428,8 +439,12 @@ final class LostDataScenariosTest {
             assertNobodyServes();
             empty.member().giveUp(Set.of(3L));
             assertAllHave("/a");
-            ensemble.start(all.get(2));
-            assertAllHave("/a");
+            write("/new");
+            ensemble.killAll();
+            all.forEach(ensemble::start);
+            ensemble.run(LONG_MILLIS);
+            all.get(2).kill();
+            assertAllHave("/new");
         }
 
         /** The first machines keep the znode {@code /a}. */

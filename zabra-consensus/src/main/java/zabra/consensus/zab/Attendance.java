@@ -97,6 +97,14 @@ final class Attendance {
         givenUp.addAll(voters);
     }
 
+    boolean hasGivenUp() {
+        return !givenUp.isEmpty();
+    }
+
+    long greatestEpoch() {
+        return votes.values().stream().mapToLong(Notification::peerEpoch).max().orElse(0);
+    }
+
     boolean isGivenUp(long voter) {
         return givenUp.contains(voter);
     }

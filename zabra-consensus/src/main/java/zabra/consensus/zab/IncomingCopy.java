@@ -15,6 +15,7 @@ import zabra.protocol.txn.PastDigest;
 final class IncomingCopy {
     private enum Stage {
         IDLE,
+        FAILED,
         DIALING,
         ASKED,
         RECEIVING
@@ -35,11 +36,19 @@ final class IncomingCopy {
 
     /** Asks that voter, unless an attempt is open or has just failed. */
     void ask(long voter) {
-        if (stage == Stage.IDLE && member.now() >= dueAt) {
+        if (stage == Stage.IDLE || (hasFailed() && member.now() >= dueAt)) {
             source = voter;
             enter(Stage.DIALING);
             member.effects().dialLeader(voter);
         }
+    }
+
+    boolean isOpen() {
+        return stage != Stage.IDLE && !hasFailed();
+    }
+
+    boolean hasFailed() {
+        return stage == Stage.FAILED;
     }
 
     /** The voter then decides nothing, because the source may be gone before a second attempt. */
@@ -123,6 +132,8 @@ final class IncomingCopy {
     private void fail() {
         boolean wasReceiving = isReceiving();
         close();
+        stage = Stage.FAILED;
+        dueAt = member.now() + member.options().timing().electionWaitMillis();
         if (wasReceiving) {
             member.look("the tree of server " + source + " has not arrived");
         }
@@ -134,19 +145,18 @@ final class IncomingCopy {
             link.close();
             link = null;
         }
-        if (stage != Stage.IDLE) {
+        if (isOpen()) {
             stage = Stage.IDLE;
-            dueAt = member.now() + member.options().timing().electionWaitMillis();
         }
     }
 
     void time() {
-        if (stage != Stage.IDLE && member.isOver(dueAt)) {
+        if (isOpen() && member.isOver(dueAt)) {
             fail();
         }
     }
 
     long nextMillis() {
-        return stage != Stage.IDLE || dueAt > member.now() ? dueAt : Learners.NEVER;
+        return isOpen() || (hasFailed() && dueAt > member.now()) ? dueAt : Learners.NEVER;
     }
 }

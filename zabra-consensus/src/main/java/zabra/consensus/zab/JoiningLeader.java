@@ -307,9 +307,16 @@ final class JoiningLeader implements Phase {
             } else {
                 boolean isChecked = member.voting().election().support().orElseThrow().isChecked();
                 // A leader counts no promise with the zxid -1.
-                promised(0, leaderIsZabra && isChecked ? AckEpoch.WITHOUT_HISTORY : 0);
+                promised(
+                        hasCopy() ? history.lastLogged() : 0,
+                        leaderIsZabra && isChecked ? AckEpoch.WITHOUT_HISTORY : 0);
             }
         }
+    }
+
+    /** A supporter with a copy needs only the later transactions. */
+    private boolean hasCopy() {
+        return member.voting().abstention().equals(Optional.of(Abstention.UNFINISHED_COPY));
     }
 
     private void promised(long lastZxid, int currentEpoch) {
@@ -326,7 +333,7 @@ final class JoiningLeader implements Phase {
                     refuse("it has no transactions");
                     return;
                 }
-                boolean promisedNothing = !observes && !history.isVoting();
+                boolean promisedNothing = !observes && !history.isVoting() && !hasCopy();
                 if (promisedNothing && !needsState) {
                     askForState();
                     return;

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -42,9 +43,6 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
          *     Learners#NEVER} for none
          */
         record Wait(SortedSet<Long> voters, long untilMillis) implements Step {}
-
-        /** The voter waits for these voters, and meanwhile copies the tree of the source. */
-        record Copy(SortedSet<Long> voters, long source) implements Step {}
 
         /** The voter helps to elect a server with that history or a better one, and copies it. */
         record Support(Election.Vote least, Proof proof) implements Step {}
@@ -94,7 +92,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
             return besideQuorum(withData);
         }
         if (!lacksOnlyData()) {
-            return copyOrWait();
+            return waitFor(missing());
         }
         if (members.electorate().meetsEachQuorum(withData)) {
             // Each quorum that has acknowledged a write includes a voter with data.
@@ -102,7 +100,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
         }
         // A damaged voter may have the last copy of a write. Only a person can give that up.
         if (own.why == Abstention.DAMAGED || !others(Presence.ABSTAINING).isEmpty()) {
-            return copyOrWait();
+            return waitFor(missing());
         }
         if (goesOn()) {
             return withBestData(withData);
@@ -114,7 +112,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
                     ? withBestData(withData)
                     : new Step.Wait(missing(), millis);
         }
-        return copyOrWait();
+        return waitFor(missing());
     }
 
     /**
@@ -122,7 +120,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
      * the files. Voters with different lists may then count too few votes of each other.
      */
     private Step besideQuorum(SortedSet<Long> withData) {
-        SortedSet<Long> withOtherList = withOtherList(withData);
+        SortedSet<Long> withOtherList = withOtherList();
         boolean showRealHistories =
                 withData.stream()
                         .allMatch(voter ->
@@ -137,25 +135,40 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
     }
 
     /**
-     * The best running voter may be the next to lose its disk. ZooKeeper would have a second copy
-     * by then. A voter with damaged files or without its log keeps them, because a person may mend
+     * The voter whose tree this voter copies before its next step, if there is one. The best
+     * running voter may be the next to lose its disk, and ZooKeeper would have a second copy by
+     * then.
+     *
+     * <p>A voter with damaged files or without its log keeps its files, because a person may mend
      * them.
      */
-    private Step copyOrWait() {
-        boolean copies =
-                own.autocreate != Autocreate.FALSE
-                        && (own.why == Abstention.EMPTY || own.why == Abstention.UNFINISHED_COPY);
+    OptionalLong source() {
+        SortedSet<Long> withData = others(Presence.WITH_DATA);
+        if (own.autocreate == Autocreate.FALSE
+                || (own.why != Abstention.EMPTY && own.why != Abstention.UNFINISHED_COPY)
+                || !others(Presence.SETTLED).isEmpty()
+                || canElect(withData)) {
+            return OptionalLong.empty();
+        }
         long newest = own.remains instanceof Remains.Snapshot(long zxid) ? zxid : 0;
-        long source = -1;
-        for (long voter : others(Presence.WITH_DATA, Presence.WITHOUT_LOG, Presence.ABSTAINING)) {
-            if (copies
-                    && vote(voter).offeredZxid() > newest
-                    && !differ(own.ensembleId, vote(voter).ensembleId())) {
-                source = voter;
-                newest = vote(voter).offeredZxid();
+        OptionalLong source = OptionalLong.empty();
+        for (long voter : others(Presence.WITH_DATA, Presence.WITHOUT_LOG)) {
+            Notification vote = vote(voter);
+            if (vote.offeredZxid() > newest
+                    && !differ(own.ensembleId, vote.ensembleId())
+                    && !isForeignTo(withData, vote.ensembleId())) {
+                source = OptionalLong.of(voter);
+                newest = vote.offeredZxid();
             }
         }
-        return source < 0 ? waitFor(missing()) : new Step.Copy(missing(), source);
+        return source;
+    }
+
+    /** The voters with data that may never get their quorum from this voter's help. */
+    SortedSet<Long> withOtherList() {
+        SortedSet<Long> found = others(Presence.WITH_DATA);
+        found.removeIf(voter -> !attendance.listsOtherVoters(voter, members.current()));
+        return found;
     }
 
     private static Step waitFor(SortedSet<Long> voters) {
@@ -182,16 +195,14 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
      * another ensemble's tree never beats a log.
      */
     private Step withBestData(SortedSet<Long> withData) {
-        Set<Long> ensembles = ensembles(withData);
-        if (ensembles.stream().anyMatch(id -> differ(id, own.ensembleId))) {
+        if (isForeignTo(withData, own.ensembleId)) {
             return FOR_LEADER;
         }
         long newest = own.remains instanceof Remains.Snapshot(long zxid) ? zxid : -1;
         long owner = newest < 0 ? -1 : own.sid;
         for (long voter : others(Presence.WITHOUT_LOG)) {
             long snapshot = vote(voter).snapshotZxid();
-            boolean foreign =
-                    ensembles.stream().anyMatch(id -> differ(id, vote(voter).ensembleId()));
+            boolean foreign = isForeignTo(withData, vote(voter).ensembleId());
             if (!foreign && (snapshot > newest || (snapshot == newest && voter > owner))) {
                 owner = voter;
                 newest = snapshot;
@@ -232,10 +243,7 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
      * the real guard. A vote can name a shorter history; see {@link Candidacy}.
      */
     private Step support(Set<Long> withData, Proof proof) {
-        // A voter with another list may never get its quorum from this help.
-        if (!withOtherList(withData).isEmpty() && copyOrWait() instanceof Step.Copy copy) {
-            return copy;
-        }
+
         // The voters without a log help first, because the new epoch must be above their epochs.
         SortedSet<Long> withoutLog = others(Presence.WITHOUT_LOG);
         Set<Long> before = new TreeSet<>(withData);
@@ -283,18 +291,16 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
         return ids;
     }
 
+    private boolean isForeignTo(Set<Long> voters, long id) {
+        return ensembles(voters).stream().anyMatch(theirs -> differ(theirs, id));
+    }
+
     private static boolean differ(long id, long other) {
         return VoteFilter.areOfDifferentEnsembles(id, other);
     }
 
     private Notification vote(long voter) {
         return attendance.vote(voter).orElseThrow();
-    }
-
-    private SortedSet<Long> withOtherList(Set<Long> voters) {
-        SortedSet<Long> found = new TreeSet<>(voters);
-        found.removeIf(voter -> !attendance.listsOtherVoters(voter, members.current()));
-        return found;
     }
 
     private SortedSet<Long> missing() {

@@ -27,6 +27,9 @@ final class Voting {
     /** After so long, a server without data looks again whom it can help. */
     private static final long SUPPORT_MILLIS = 2_000;
 
+    /** The same number as in a restore. */
+    private static final long SKIPPED_EPOCHS = 1_000;
+
     private final PhaseContext member;
     private final Election election;
     private final Candidacy candidacy = new Candidacy();
@@ -340,24 +343,28 @@ final class Voting {
         }
         Readmission readmission = readmission();
         dueAt = Learners.NEVER;
-        switch (readmission.next()) {
+        Readmission.Step step = readmission.next();
+        OptionalLong source = readmission.source();
+        if (source.isPresent() && (step instanceof Readmission.Step.Wait || !copy.hasFailed())) {
+            copy.ask(source.getAsLong());
+        } else {
+            copy.close();
+        }
+        if (!(step instanceof Readmission.Step.Wait) && (copy.isOpen() || skipsEpochs())) {
+            return;
+        }
+        switch (step) {
             case Readmission.Step.Wait(SortedSet<Long> voters, long untilMillis) -> {
-                copy.close();
                 member.effects().waitsFor(voters);
                 if (untilMillis != Learners.NEVER) {
                     dueAt = lacksOnlyDataSince + untilMillis;
                 }
             }
-            case Readmission.Step.Copy(SortedSet<Long> voters, long source) -> {
-                copy.ask(source);
-                member.effects().waitsFor(voters);
-            }
             case Readmission.Step.Support(Election.Vote least, Readmission.Proof proof) -> {
-                copy.close();
                 if (proof == Readmission.Proof.NONE) {
                     member.effects().copiesBestData(least.leader());
                 }
-                member.effects().waitsFor(new TreeSet<>());
+                member.effects().waitsFor(readmission.withOtherList());
                 dueAt = member.now() + SUPPORT_MILLIS;
                 election.look(
                         new Standing.Supports(
@@ -369,6 +376,24 @@ final class Voting {
                 member.look(why);
             }
         }
+    }
+
+    /**
+     * A voter that was given up may have seen later elections. It could come back, win one, and
+     * undo all new writes. So the next epoch lies far ahead. Ends the calling phase if it returns
+     * true.
+     */
+    private boolean skipsEpochs() {
+        History history = member.history();
+        long least = Math.max(history.currentEpoch(), attendance.greatestEpoch()) + SKIPPED_EPOCHS;
+        if (!attendance.hasGivenUp()
+                || history.acceptedEpoch() >= least
+                || least >= PhaseContext.EPOCH_MAX) {
+            return false;
+        }
+        history.storeAcceptedEpoch(least);
+        member.look("an operator has given up the absent voters");
+        return true;
     }
 
     private Readmission readmission() {

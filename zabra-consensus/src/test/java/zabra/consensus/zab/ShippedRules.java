@@ -45,9 +45,12 @@ public final class ShippedRules {
                         asker.currentEpoch,
                         0,
                         asker.autocreate);
-        return switch (new Readmission(own, members, attendance, Long.MAX_VALUE).next()) {
-            case Readmission.Step.Wait _ -> new Answer.Waits();
-            case Readmission.Step.Copy(_, long source) -> new Answer.Copies(source);
+        var rule = new Readmission(own, members, attendance, Long.MAX_VALUE);
+        return switch (rule.next()) {
+            case Readmission.Step.Wait _ ->
+                    rule.source().isPresent()
+                            ? new Answer.Copies(rule.source().getAsLong())
+                            : new Answer.Waits();
             case Readmission.Step.Support(Election.Vote least, Readmission.Proof proof) ->
                     new Answer.Supports(least.peerEpoch(), proof == Readmission.Proof.PROMISES);
             case Readmission.Step.Vote _ -> new Answer.Votes();

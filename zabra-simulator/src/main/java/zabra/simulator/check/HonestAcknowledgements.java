@@ -65,13 +65,13 @@ final class HonestAcknowledgements implements Check {
                 if (counts.checkUnless(countsNowhere, RULE) && from.acceptedEpoch() != epoch) {
                     throw broken(from, "promises " + epoch);
                 }
-                boolean claimsNothing =
+                boolean claimsNoEpoch =
                         from.damaged
-                                && last == 0
+                                && (last == 0 || last == from.durable())
                                 && (current == 0
                                         || current == QuorumMessage.AckEpoch.WITHOUT_HISTORY);
                 if (current != QuorumMessage.AckEpoch.ALREADY_ACCEPTED
-                        && !claimsNothing
+                        && !claimsNoEpoch
                         && current != from.currentEpoch()) {
                     throw broken(from, "says that it joined " + current);
                 }

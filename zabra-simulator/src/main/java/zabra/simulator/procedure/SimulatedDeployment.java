@@ -188,7 +188,8 @@ final class SimulatedDeployment implements Deployment {
         staging.configure(members(List.of(STAGING)), false);
         World shared = servers.world();
         // Each plan must draw another id.
-        World world = new World(time, shared.trace(), shared.dice().named(volume), shared.network());
+        World world =
+                new World(time, shared.trace(), shared.dice().named(volume), shared.network());
         if (StoredTrees.restore(world, servers.checks(), machine(sid), staging)) {
             staging.start();
             if (!servers.runUntil(staging::isServing, 10 * REPLY_MILLIS)

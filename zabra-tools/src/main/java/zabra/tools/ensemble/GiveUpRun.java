@@ -52,9 +52,7 @@ public final class GiveUpRun {
         lines.add(
                 "This loses each acknowledged write that is left only on %s. The running servers cannot tell how many there are."
                         .formatted(names()));
-        lines.add(
-                "Empty the disk of %s before it comes back. Its old data could win a later election, and undo the new writes."
-                        .formatted(names()));
+
         lines.add(
                 "If you can start %s now, do that instead, and you lose nothing."
                         .formatted(names()));
