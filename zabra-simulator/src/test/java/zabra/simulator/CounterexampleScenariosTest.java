@@ -96,7 +96,7 @@ final class CounterexampleScenariosTest {
         "a voter without data never waits, AN_EMPTY_VOTER_WAITS_FOR_THE_THIRD",
         "a voter with a copy does not wait, AN_EMPTY_VOTER_WAITS_FOR_THE_THIRD",
         "a copy counts as data, AN_INTACT_LOG_BEATS_THE_EPOCHS_OF_LOST_LOGS",
-        "a copy counts for nothing, A_COPY_OUTLIVES_A_RESTART_AND_IS_PASSED_ON"
+        "a copy counts for nothing, THE_NEWEST_SNAPSHOT_WINS_ON_A_SLOW_DISK"
     })
     void anOrdinaryScenarioFindsThePlantedBug(String bug, String scenario, @TempDir Path directory)
             throws Exception {
