@@ -140,7 +140,7 @@ public final class Election {
                         ? Math.min(Math.max(vote.round(), supports.least().round()) + 1, ROUND_MAX)
                         : vote.round() + 1;
         // An observer's vote would hide that a proposed voter runs, and has no data.
-        boolean chooses = abstains() || supports() ? roster.isInElectorate() : roster.votes();
+        boolean chooses = (abstains() || supports()) ? roster.isInElectorate() : roster.votes();
         initial = chooses ? next.firstChoice(sid, number) : none(number);
         begin(Phase.ELECTING, nowMillis);
         // If this server alone is a quorum, the next tick decides.
