@@ -1,6 +1,7 @@
 package zabra.consensus.lostdata;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import zabra.consensus.quorum.Roster;
@@ -13,7 +14,7 @@ import zabra.protocol.quorum.Notification;
 final class Decisions {
     private final Setup setup;
     private final Members members;
-    private final Map<Long, Answer> readmissions = new HashMap<>();
+    private final Map<Long, List<Answer>> readmissions = new HashMap<>();
     private final Map<Integer, Boolean> discoveries = new HashMap<>();
 
     Decisions(Setup setup, Members members) {
@@ -22,12 +23,12 @@ final class Decisions {
     }
 
     /**
-     * What a server without data does when it hears these servers.
+     * What a server without data may do when it hears these servers.
      *
      * @param late see {@link Votes#of}
      */
-    Answer readmit(State state, int asker, int heard, boolean late) {
-        long question = (asker * 2 + (late ? 1 : 0)) << State.ZXIDS_BITS | state.zxids();
+    List<Answer> readmit(State state, int asker, int heard, boolean late) {
+        long question = (asker * 2L + (late ? 1 : 0)) << State.ZXIDS_BITS | state.zxids();
         for (int index = 0; index < state.size(); index++) {
             boolean counts = index == asker || Sets.has(heard, index);
             question = question << Server.SHOWN_BITS | (counts ? state.get(index).shown() + 1 : 0);
@@ -37,7 +38,7 @@ final class Decisions {
                 question * 0x9e3779b97f4a7c15L, _ -> askReadmission(state, asker, heard, late));
     }
 
-    private Answer askReadmission(State state, int asker, int heard, boolean late) {
+    private List<Answer> askReadmission(State state, int asker, int heard, boolean late) {
         Server server = state.get(asker);
         long sid = Sets.sid(asker);
         Votes votes = new Votes(members, state);
@@ -55,7 +56,7 @@ final class Decisions {
                     .ifPresent(roster::hear);
         }
         if (!roster.isInElectorate()) {
-            return new Answer.Waits();
+            return List.of();
         }
         received.keySet().retainAll(roster.electorate().voters());
         var own =

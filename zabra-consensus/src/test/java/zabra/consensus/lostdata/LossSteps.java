@@ -70,10 +70,12 @@ record LossSteps(Setup setup, Decisions decisions) {
     }
 
     private void decide(State state, int index, int heard, boolean late, List<Step> steps) {
-        Answer answer = decisions.readmit(state, index, heard, late);
-        if (answer instanceof Answer.Waits) {
-            return;
+        for (Answer answer : decisions.readmit(state, index, heard, late)) {
+            obey(state, index, heard, answer, steps);
         }
+    }
+
+    private static void obey(State state, int index, int heard, Answer answer, List<Step> steps) {
         State next = state.copy();
         // A server that sends such a vote has given up leading.
         int leaders = heard & state.those(other -> other.leads != Server.Leads.NO);
@@ -85,14 +87,13 @@ record LossSteps(Setup setup, Decisions decisions) {
         Server server = next.restart(index);
         server.knowsCommit |= (heard & state.those(other -> other.knowsCommit)) != 0;
         switch (answer) {
-            case Answer.Waits _ -> {}
             case Answer.Copies(long source) -> {
                 server.log = state.get(Sets.index(source)).log;
                 int epoch = (int) Zxid.epoch(state.lastZxid(server.log));
                 server.acceptedEpoch = Math.max(server.acceptedEpoch, epoch);
                 server.currentEpoch = Math.max(server.currentEpoch, epoch);
                 int from = Sets.of(Sets.index(source));
-                steps.add(new Step(index, "waits, and copies the tree of", from, next));
+                steps.add(new Step(index, "copies the tree of", from, next));
             }
             case Answer.Supports(long leastEpoch, boolean isChecked) -> {
                 server.help = isChecked ? Help.MARKED : Help.UNMARKED;

@@ -1,5 +1,7 @@
 package zabra.consensus.zab;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,8 +16,6 @@ import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 public final class ShippedRules {
     /** What {@link Readmission} tells a voter without data to do. */
     public sealed interface Answer {
-        record Waits() implements Answer {}
-
         record Copies(long source) implements Answer {}
 
         record Supports(long leastEpoch, boolean isChecked) implements Answer {}
@@ -29,8 +29,12 @@ public final class ShippedRules {
 
     private ShippedRules() {}
 
-    /** The answer after the longest wait, when only these voters have voted since the start. */
-    public static Answer readmit(Asker asker, Memberships members, Map<Long, Notification> votes) {
+    /**
+     * What the voter may do after the longest wait, when only these voters have voted since the
+     * start. A copy can fail, so the step after a copy is an answer, too.
+     */
+    public static List<Answer> readmit(
+            Asker asker, Memberships members, Map<Long, Notification> votes) {
         Attendance attendance = new Attendance();
         votes.forEach((voter, vote) -> {
             // The first vote on a connection proves nothing.
@@ -46,15 +50,17 @@ public final class ShippedRules {
                         0,
                         asker.autocreate);
         var rule = new Readmission(own, members, attendance, Long.MAX_VALUE);
-        return switch (rule.next()) {
-            case Readmission.Step.Wait _ ->
-                    rule.source().isPresent()
-                            ? new Answer.Copies(rule.source().getAsLong())
-                            : new Answer.Waits();
-            case Readmission.Step.Support(Election.Vote least, Readmission.Proof proof) ->
-                    new Answer.Supports(least.peerEpoch(), proof == Readmission.Proof.PROMISES);
-            case Readmission.Step.Vote _ -> new Answer.Votes();
-        };
+        List<Answer> answers = new ArrayList<>();
+        rule.source().ifPresent(source -> answers.add(new Answer.Copies(source)));
+        switch (rule.next()) {
+            case Readmission.Step.Wait _ -> {}
+            case Readmission.Step.Support(Election.Vote least, Readmission.Proof proof) -> {
+                boolean isChecked = proof == Readmission.Proof.PROMISES;
+                answers.add(new Answer.Supports(least.peerEpoch(), isChecked));
+            }
+            case Readmission.Step.Vote _ -> answers.add(new Answer.Votes());
+        }
+        return List.copyOf(answers);
     }
 
     /**
