@@ -90,17 +90,17 @@ final class RealDeployment implements Deployment, AutoCloseable {
     @Override
     public void start(long sid, List<Long> voters) {
         logStart.put(sid, logStart.containsKey(sid) ? member(sid).log().length() : 0);
-        configure(sid, voters);
+        configure(sid, voters, options);
         member(sid).start(options);
         started.add(sid);
     }
 
-    private void configure(long sid, List<Long> voters) {
+    private void configure(long sid, List<Long> voters, ServerOptions own) {
         configured.put(sid, voters);
         try {
             member(sid)
                     .configure(
-                            options.with("standaloneEnabled", "" + voters.isEmpty()),
+                            own.with("standaloneEnabled", "" + voters.isEmpty()),
                             lines(voters));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -163,7 +163,7 @@ final class RealDeployment implements Deployment, AutoCloseable {
     public void stage(long sid, String volume) throws IOException {
         Member staging = member(STAGING);
         staging.wipe();
-        configure(STAGING, List.of((long) STAGING));
+        configure(STAGING, List.of((long) STAGING), options.with("reconfigEnabled", "false"));
         Path archive = directory.resolve(volume + ".zip");
         Files.write(archive, run(member(sid), "backup zoo.cfg"));
         byte[] plan = run(staging, "restore zoo.cfg --plan --from " + archive);
