@@ -3,6 +3,8 @@ package zabra.simulator.procedure;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -119,7 +121,19 @@ final class Referee {
                 }
             }
         }
-        fail(Count.OUTAGE, "s%d; %s".formatted(sid, describe()));
+        Count kind = haveOneList() ? Count.OUTAGE : Count.OUTAGE_WITH_OTHER_LISTS;
+        fail(kind, "s%d; %s".formatted(sid, describe()));
+    }
+
+    /** Whether all running servers know the same members. */
+    private boolean haveOneList() throws IOException {
+        Set<List<Set<Long>>> lists = new HashSet<>();
+        for (long sid = 1; sid <= Procedure.MACHINES; sid++) {
+            if (zabra.state(sid) != State.DOWN) {
+                lists.add(zabra.excuse(sid).memberships());
+            }
+        }
+        return lists.size() <= 1;
     }
 
     /** Whether a quorum of the server's voters serves, and counts the server as a voter. */

@@ -29,6 +29,7 @@ public record Verdict(Optional<Fault> fault, Map<Count, Long> counts) {
         WRITES_STAY_OUT("of these, writes that ZooKeeper's rule serves stay out with that disk"),
         LOSS("fault: Zabra lacks a write that ZooKeeper's rule keeps"),
         OUTAGE("fault: Zabra does not serve where ZooKeeper's rule serves"),
+        OUTAGE_WITH_OTHER_LISTS("fault: an outage while the servers have different members"),
         TAKEOVER("fault: a restored copy replaces the tree of its original"),
         CRASH("fault: a server or a client fails");
 
