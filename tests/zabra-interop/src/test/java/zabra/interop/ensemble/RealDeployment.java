@@ -99,9 +99,7 @@ final class RealDeployment implements Deployment, AutoCloseable {
         configured.put(sid, voters);
         try {
             member(sid)
-                    .configure(
-                            own.with("standaloneEnabled", "" + voters.isEmpty()),
-                            lines(voters));
+                    .configure(own.with("standaloneEnabled", "" + voters.isEmpty()), lines(voters));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
