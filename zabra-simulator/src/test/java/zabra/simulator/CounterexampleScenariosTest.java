@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,10 @@ final class CounterexampleScenariosTest {
         ONLY_THE_VOTER_THAT_MISSED_THE_COMMIT_HAS_DATA(
                 seed -> new Run(seed, 2).keepOnlyTheOpenChange()),
         AN_OPEN_CHANGE_NEEDS_AN_EMPTY_OLD_VOTER(seed -> new Run(seed, 3).needAnOldVoter()),
-        AN_OPEN_CHANGE_ADDS_AN_EMPTY_VOTER(seed -> new Run(seed, 2).addAnEmptyVoter()),
+        AN_OPEN_CHANGE_ADDS_AN_EMPTY_VOTER(
+                seed -> new Run(seed, 2).addAVoterWithoutData(Machine::replaceDisk)),
+        AN_OPEN_CHANGE_ADDS_A_VOTER_WITHOUT_ITS_LOG(
+                seed -> new Run(seed, 2).addAVoterWithoutData(LostDataScenariosTest::loseLog)),
         AN_OPEN_CHANGE_NEEDS_AN_EMPTY_NEW_VOTER(seed -> new Run(seed, 2).needANewVoter()),
         A_PROMISE_OUTLIVES_ITS_DISK(seed -> promiseAndLoseTheDisk(new LateVotes(seed, 5)));
 
@@ -78,7 +82,7 @@ final class CounterexampleScenariosTest {
         "the quorums of one membership are enough, A_VOTER_MISSES_THE_COMMIT_WITH_AGREED, history"
                 + " stays",
         "an empty voter ignores a change that it has only heard of,"
-                + " AN_OPEN_CHANGE_ADDS_AN_EMPTY_VOTER, all running servers serve",
+                + " AN_OPEN_CHANGE_ADDS_A_VOTER_WITHOUT_ITS_LOG, all running servers serve",
         "an empty voter relies on a quorum of the old members,"
                 + " AN_OPEN_CHANGE_NEEDS_AN_EMPTY_OLD_VOTER, all running servers serve",
         "an empty server takes no part in the change that adds it,"
@@ -170,15 +174,18 @@ final class CounterexampleScenariosTest {
             this(ScriptedEnsemble.ofVoters(seed, voters));
         }
 
-        /** Nobody reaches the only voter with the write, so that voter withdraws. */
+        /**
+         * Nobody reaches the only voter with the write, so that voter withdraws. The helpers have
+         * lost only their logs, because empty voters would first try to copy that voter's tree.
+         */
         void helpALaggingVoter() {
             ScriptedClient client = write("/a");
             Machine best = ensemble.leader();
             ensemble.delay(ensemble.follower(0), QuorumMessage.Proposal.class);
             ensemble.complete(client.create("/b"));
             ensemble.killAll();
-            ensemble.follower(1).replaceDisk();
-            ensemble.follower(2).replaceDisk();
+            LostDataScenariosTest.loseLog(ensemble.follower(1));
+            LostDataScenariosTest.loseLog(ensemble.follower(2));
 
             for (Machine machine : ensemble.machines()) {
                 ensemble.network().blockPort(machine.name(), Ensembles.quorumPort(best));
@@ -209,7 +216,7 @@ final class CounterexampleScenariosTest {
         /** No promise can show that the survivor has each write, but all voters run. */
         void keepOnlyTheOpenChange() {
             Machine added = addAVoterBehind(write("/a"), ensemble.follower(0));
-            restartAllAfterLosing(ensemble.leader(), added);
+            restartAllAfter(Machine::replaceDisk, ensemble.leader(), added);
         }
 
         private Machine addAVoterBehind(ScriptedClient client, Machine behind) {
@@ -224,15 +231,15 @@ final class CounterexampleScenariosTest {
         void needAnOldVoter() {
             ScriptedClient client = write("/a");
             proposeInVain(client, ensemble.leader(), ensemble.follower(0));
-            restartAllAfterLosing(ensemble.follower(0));
+            restartAllAfter(Machine::replaceDisk, ensemble.follower(0));
         }
 
-        /** The empty old voter must see that the added server runs, and has no data. */
-        void addAnEmptyVoter() {
+        /** The old voter without data must see that the added server runs, and has none. */
+        void addAVoterWithoutData(Consumer<Machine> loss) {
+            Machine added = ensemble.serving().addLearner();
             ScriptedClient client = write("/a");
-            Machine added = ensemble.addLearner();
             proposeInVain(client, ensemble.leader(), ensemble.follower(0), added);
-            restartAllAfterLosing(ensemble.follower(0), added);
+            restartAllAfter(loss, ensemble.follower(0), added);
         }
 
         /** The added server replaces the follower, so each quorum of the new members needs it. */
@@ -240,7 +247,7 @@ final class CounterexampleScenariosTest {
             ScriptedClient client = write("/a");
             Machine added = ensemble.addLearner();
             proposeInVain(client, ensemble.leader(), added);
-            restartAllAfterLosing(added);
+            restartAllAfter(Machine::replaceDisk, added);
         }
 
         /** Only the leader logs this change. */
@@ -255,9 +262,9 @@ final class CounterexampleScenariosTest {
             client.walkAway();
         }
 
-        private void restartAllAfterLosing(Machine... lost) {
+        private void restartAllAfter(Consumer<Machine> loss, Machine... lost) {
             ensemble.killAll();
-            List.of(lost).forEach(Machine::replaceDisk);
+            List.of(lost).forEach(loss);
             ensemble.machines().forEach(ensemble::start);
             assertAllHave("/a");
         }
