@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import zabra.consensus.zab.Autocreate;
 import zabra.fixtures.PlantedBug;
-import zabra.peer.ensemble.RareBranch;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.ScriptedClient;
@@ -198,10 +197,14 @@ final class LostDataScenariosTest {
             ensemble.start(all.get(1), all.get(2), all.get(3));
             assertAllHave("/a");
             assertThat(ensemble.sent(QuorumMessage.AckEpoch.class))
-                    .anyMatch(ack -> ack.currentEpoch() == QuorumMessage.AckEpoch.WITHOUT_HISTORY);
-            // The voter has copied the tree before the election, and needs no second copy.
+                    .anyMatch(ack ->
+                            ack.currentEpoch() == QuorumMessage.AckEpoch.WITHOUT_HISTORY
+                                    && ack.lastZxid() > 0);
+            assertThat(ensemble.sent(QuorumMessage.NewLeader.class).getLast().epoch())
+                    .as("the supporter has kept its link")
+                    .isEqualTo(2);
+            // The voter has copied the tree before the election.
             assertThat(ensemble.sent(QuorumMessage.CopyRequest.class)).hasSize(1);
-            assertThat(ensemble.branches()).containsEntry(RareBranch.SNAPSHOT_SYNC, 1L);
         }
 
         void copyTheSurvivor() {
@@ -437,8 +440,11 @@ final class LostDataScenariosTest {
             ensemble.run(1_000);
             empty.member().giveUp(Set.of(1L));
             assertNobodyServes();
+            long lastEpoch = ensemble.sent(QuorumMessage.NewLeader.class).getLast().epoch();
             empty.member().giveUp(Set.of(3L));
             assertAllHave("/a");
+            assertThat(ensemble.sent(QuorumMessage.NewLeader.class).getLast().epoch())
+                    .isGreaterThan(lastEpoch);
             write("/new");
             ensemble.killAll();
             all.forEach(ensemble::start);

@@ -45,7 +45,7 @@ class ScenarioTest {
                 new TamperedLinks() {
                     private int acknowledgements;
 
-                    /** A second acknowledgement of NEWLEADER makes the leader close that link. */
+                    // A second acknowledgement of NEWLEADER makes the leader close that link.
                     @Override
                     public boolean neverHeals() {
                         return true;

@@ -156,6 +156,11 @@ public final class Election {
                 : Optional.empty();
     }
 
+    /** A supporter has its own history from now on. */
+    public void admitted(long lastZxid, long currentEpoch) {
+        standing = new Standing.Votes(lastZxid, currentEpoch);
+    }
+
     private boolean abstains() {
         return standing instanceof Standing.Abstains;
     }

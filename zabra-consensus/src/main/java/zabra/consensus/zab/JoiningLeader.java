@@ -221,7 +221,10 @@ final class JoiningLeader implements Phase {
             return;
         }
         deadline.heard();
-        if (prospective || stage == LearningStage.TRUNCATING || stage == LearningStage.INSTALLING) {
+        if (prospective
+                || stage == LearningStage.TRUNCATING
+                || stage == LearningStage.INSTALLING
+                || stage == LearningStage.ADMITTING) {
             waiting.add(message);
             waitingBytes +=
                     switch (message) {
@@ -250,7 +253,7 @@ final class JoiningLeader implements Phase {
             case INTRODUCED -> onLeaderInfo(message);
             case PROMISED -> onFirst(message);
             case SYNCHRONIZING, STORING, SYNCHRONIZED -> onSynchronizing(message);
-            case DIALING, PROMISING, TRUNCATING, RECEIVING, INSTALLING, SERVING, OVER ->
+            case DIALING, PROMISING, TRUNCATING, RECEIVING, INSTALLING, ADMITTING, SERVING, OVER ->
                     throw unexpected(message);
         }
     }
@@ -537,10 +540,15 @@ final class JoiningLeader implements Phase {
         if (!history.isVoting()) {
             proposals.confirm();
             history.admit();
-            member.look(
-                    "copied the state of leader "
-                            + leader
-                            + (member.roster().observes() ? "" : ": this server may vote now"));
+            if (observes) {
+                member.look(
+                        "copied the state of leader "
+                                + leader
+                                + (member.roster().observes() ? "" : ": this server may vote now"));
+            } else {
+                // The leader needs this supporter for its quorum, so the link stays.
+                stage = LearningStage.ADMITTING;
+            }
             return;
         }
         stage = LearningStage.OVER;
@@ -548,6 +556,9 @@ final class JoiningLeader implements Phase {
                 new Following(member, leader, epoch, link, leaderIsZabra, observes, proposals);
         member.joined(following);
         following.start(heartbeats);
+        while (!waiting.isEmpty() && member.isIn(following)) {
+            following.message(link, waiting.remove());
+        }
     }
 
     @Override
@@ -578,6 +589,10 @@ final class JoiningLeader implements Phase {
                 handleWaiting();
             }
             case STORING -> acknowledgeNewLeader();
+            case ADMITTING -> {
+                member.voting().admitted();
+                serve();
+            }
             default -> throw new IllegalStateException("a durable step was done while " + stage);
         }
     }

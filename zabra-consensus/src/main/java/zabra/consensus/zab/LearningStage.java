@@ -22,6 +22,8 @@ enum LearningStage {
     STORING,
     /** UPTODATE. */
     SYNCHRONIZED,
+    /** Its disk: a supporter stores that its copy is whole. */
+    ADMITTING,
     /** Nothing: it follows its leader. */
     SERVING,
     /** Nothing: another phase has begun. */
@@ -29,7 +31,7 @@ enum LearningStage {
 
     /** Whether it waits for its own disk. The leader may be silent meanwhile. */
     boolean isOwnWork() {
-        return this == PROMISING || isSynchronizingWork();
+        return this == PROMISING || this == ADMITTING || isSynchronizingWork();
     }
 
     /** Whether it receives a history or a state, which another leader would send again. */

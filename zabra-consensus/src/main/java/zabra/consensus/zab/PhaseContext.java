@@ -75,6 +75,9 @@ interface PhaseContext extends Server {
     /** Another server leads. */
     void follow(long leader);
 
+    /** Whether that phase is the present one. */
+    boolean isIn(Phase phase);
+
     /** This server has joined its leader. The caller starts the new phase. */
     void joined(Following following);
 

@@ -316,7 +316,19 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
     private SortedSet<Long> others(Presence... wanted) {
         Set<Presence> kinds = EnumSet.of(wanted[0], wanted);
         SortedSet<Long> found = allBut(Set.of(own.sid));
-        found.removeIf(voter -> !kinds.contains(attendance.presence(voter)));
+        found.removeIf(voter -> !kinds.contains(presence(voter)));
         return found;
+    }
+
+    /**
+     * By its own list, a voter may have elected a server that still lacks a quorum of this list.
+     */
+    private Presence presence(long voter) {
+        Presence presence = attendance.presence(voter);
+        boolean followsInVain =
+                presence == Presence.SETTLED
+                        && attendance.presence(vote(voter).leader()) == Presence.WITH_DATA
+                        && attendance.listsOtherVoters(voter, members.current());
+        return followsInVain ? Presence.WITH_DATA : presence;
     }
 }

@@ -199,6 +199,11 @@ final class Roles implements PhaseContext {
     }
 
     @Override
+    public boolean isIn(Phase some) {
+        return phase.equals(some);
+    }
+
+    @Override
     public void joined(Following following) {
         roster.forgetHeard();
         phase = following;

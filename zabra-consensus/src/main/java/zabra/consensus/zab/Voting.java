@@ -86,6 +86,12 @@ final class Voting {
         filter.clear();
     }
 
+    /** A supporter has the whole history of its leader, and votes from now on. */
+    void admitted() {
+        member.effects().abstains(Optional.empty());
+        election.admitted(member.history().lastLogged(), member.history().currentEpoch());
+    }
+
     /** Why this server does not vote; empty if it does. */
     Optional<Abstention> abstention() {
         History history = member.history();

@@ -43,6 +43,8 @@ public final class CopiesAreNeeded implements Check {
     public void sent(Ledger from, String to, String connection, QuorumMessage message) {
         if (message instanceof QuorumMessage.AckEpoch promise) {
             reported.put(from.server(), promise.lastZxid());
+        } else if (message instanceof QuorumMessage.CopyRequest) {
+            reported.remove(from.server());
         }
     }
 
