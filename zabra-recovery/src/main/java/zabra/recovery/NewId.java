@@ -44,8 +44,9 @@ public sealed interface NewId {
     }
 
     /**
-     * The digest of a tree leaves out the id. Servers with different ids must not get the same
-     * zxid. Servers with different proposals may, because the leader's writes replace them all.
+     * The facts of the source, with the id in their digest. The digest of a tree leaves out the id.
+     * Servers with different ids must not get the same zxid. Servers with different proposals may,
+     * because the leader's writes replace them all.
      */
     default SourceFacts addTo(SourceFacts source) {
         return this instanceof Given(long id)

@@ -15,11 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Autocreate;
 import zabra.fixtures.PlantedBug;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 
 /** Voters without data, under the default settings: each row of the rule, and its planted bug. */
@@ -54,6 +56,10 @@ final class LostDataScenariosTest {
         WITH_AGREED_TWO_OF_THREE_WAIT(3, Run::waitWithAgreed),
         A_SURVIVOR_STAYS_OUT_OF_A_NEW_ENSEMBLE(3, Run::keepTheOldData),
         A_NEW_ENSEMBLE_WITHOUT_ZNODES_TAKES_THE_SURVIVORS_TREE(3, Run::giveWayToTheOldData),
+        A_COPY_OF_A_FOREIGN_DISK_GIVES_WAY(3, Run::copyAForeignDisk),
+        A_CRASH_WHILE_A_TREE_GIVES_WAY(3, Run::crashWhileGivingWay),
+        A_PROMOTED_OBSERVER_DOES_NOT_VOTE_WITH_ITS_COPY(3, Run::loseAPromotedObserver),
+
         A_ROLLING_UPDATE_WITHOUT_VOLUMES(3, Run::replaceEachDiskInTurn),
         A_COPY_OUTLIVES_A_RESTART_AND_IS_PASSED_ON(3, Run::passACopyOn),
         A_COPY_HAS_THE_END_OF_THE_LOG(3, Run::copyAnUndeliveredWrite),
@@ -365,6 +371,69 @@ final class LostDataScenariosTest {
             ensemble.run(5_000);
             ensemble.start(all.get(1));
             assertAllHave("/a");
+        }
+
+        /**
+         * The third voter has the foreign disk, and gets an empty one when the mistake is noticed.
+         */
+        void copyAForeignDisk() {
+            beginBesideASurvivor();
+            write("/foreign");
+            ensemble.killAll();
+            all.get(1).replaceDisk();
+            ensemble.start(all.get(1), all.get(2));
+            assertNobodyServes();
+            all.get(2).replaceDisk();
+            ensemble.start(all.get(2));
+            assertNobodyServes();
+            ensemble.start(all.get(0));
+            assertAllHave("/a");
+            assertThat(all.get(1).disk().list()).anyMatch(name -> name.startsWith("replaced-"));
+        }
+
+        /** The second voter has later epochs than the survivor will ever have. */
+        void crashWhileGivingWay() {
+            beginBesideASurvivor();
+            ensemble.killAll();
+            all.get(2).replaceDisk();
+            ensemble.start(all.get(0));
+            for (int operations = 0; operations < 30; operations++) {
+                ensemble.start(all.get(1));
+                all.get(1).crashAtDisk(operations, true);
+                ensemble.run(1_000);
+                all.get(1).kill();
+            }
+            ensemble.start(all.get(1), all.get(2));
+            assertAllHave("/a");
+        }
+
+        /** The file of the third server still calls it an observer. */
+        void loseAPromotedObserver() {
+            Machine[] servers = all.toArray(Machine[]::new);
+            ensemble.judgingNothing().killAll();
+            var file =
+                    Membership.majority(
+                            0,
+                            List.of(
+                                    Ensembles.candidate(1),
+                                    Ensembles.candidate(2),
+                                    Ensembles.observer(3)));
+            all.forEach(each -> each.configure(file, true));
+            ensemble.start(servers);
+            ensemble.complete(write("/a").reconfigure(ScriptedEnsemble.voters(servers)));
+            ensemble.run(5_000);
+            servers[0].kill();
+            ensemble.run(5_000);
+            write("/b");
+            ensemble.killAll();
+            servers[2].replaceDisk();
+            for (int start = 0; start < 2; start++) {
+                ensemble.start(servers[0], servers[2]);
+                assertNobodyServes();
+                ensemble.killAll();
+            }
+            ensemble.start(servers);
+            assertAllHave("/b");
         }
 
         private void beginBesideASurvivor() {

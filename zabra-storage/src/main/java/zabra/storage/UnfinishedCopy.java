@@ -12,8 +12,7 @@ import java.util.Optional;
  * <p>A line of text in the file says that the other files are a tree that the server may keep as a
  * copy. Beside an empty file, the next start deletes them.
  *
- * <p>The file appears only when a state arrives. So an operator can copy files to a server that
- * waited for a leader in vain.
+ * <p>The file appears only when a state arrives.
  */
 public final class UnfinishedCopy {
     private static final String NAME = "copying";

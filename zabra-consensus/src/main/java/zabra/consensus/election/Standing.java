@@ -42,7 +42,7 @@ public sealed interface Standing {
             case Supports supports -> supports.least.inRound(round);
             case Abstains(Remains.Nothing(), long epoch) ->
                     new Vote(sid, NO_DATABASE, epoch, round);
-            // With epoch 0, empty voters would take the ensemble for a new one.
+            // Epoch 0 would say that this voter is empty, and others could begin anew.
             case Abstains(_, long epoch) -> new Vote(sid, NO_DATABASE, Math.max(epoch, 1), round);
         };
     }

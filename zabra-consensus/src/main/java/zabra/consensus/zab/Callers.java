@@ -86,7 +86,7 @@ final class Callers {
         }
     }
 
-    /** Hands that link to the caller of this method, unless it has said something. */
+    /** Stops tracking that link, and returns true, if no message has come on it before. */
     boolean release(Link link) {
         Caller who = callers.get(link);
         return who != null && who.said.isEmpty() && callers.remove(link, who);

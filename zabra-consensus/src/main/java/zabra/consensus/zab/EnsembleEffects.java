@@ -149,11 +149,12 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     void admit();
 
     /**
-     * Replaces the history, which has no write, by an empty tree, and sets the current epoch to 0.
-     * The server then has no vote, as after the loss of its disk. Answer with {@code onForgotten}.
+     * Replaces the history by an empty tree, after a saved copy of any writes, and sets the current
+     * epoch to 0. The server then has no vote, as after the loss of its disk. Answer with {@code
+     * onForgotten}.
      */
     default void forget(long acceptedEpoch) {
-        throw new IllegalStateException("the tree has writes");
+        throw new IllegalStateException("no other ensemble is known");
     }
 
     // ---- serving

@@ -400,15 +400,15 @@ final class History implements Server.Log {
         }
     }
 
-    /** A second time, this server could forget a leader's empty tree again and again. */
+    /** Only once: this server would otherwise copy and drop a leader's empty tree in a loop. */
     boolean mayForget() {
-        return isVoting() && isSettled() && !hasForgotten && exclusion().isEmpty();
+        return currentEpoch > 0 && !hasForgotten && exclusion().isEmpty();
     }
 
-    /** Drops a history without writes, and its epochs. This server then counts as empty. */
+    /** Drops the history and its epochs. This server then counts as empty. */
     void forget() {
         hasForgotten = true;
-        // The versions of the members must still grow.
+        // The accepted epoch stays at that of the members, so that their next version is higher.
         long epoch = Zxid.epoch(roster.current().version());
         roster.truncated(0);
         steps.add(new Step.Forgotten(epoch));

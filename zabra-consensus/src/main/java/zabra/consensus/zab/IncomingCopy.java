@@ -51,7 +51,9 @@ final class IncomingCopy {
         return stage == Stage.FAILED;
     }
 
-    /** The voter then decides nothing, because the source may be gone before a second attempt. */
+    /**
+     * A voter finishes such a transfer before its next step, because the source may soon be gone.
+     */
     boolean isReceiving() {
         return stage == Stage.RECEIVING;
     }

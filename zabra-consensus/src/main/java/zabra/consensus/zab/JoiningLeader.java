@@ -297,7 +297,7 @@ final class JoiningLeader implements Phase {
         // This promise does not count, so the exact end of the log does not matter.
         long last = history.lastLogged();
         // Only for -1 does a leader without transactions send its state.
-        long asksForState = last > 0 ? 0 : -1;
+        long asksForState = history.hasData() ? 0 : -1;
         promised(needsState ? asksForState : last, AckEpoch.ALREADY_ACCEPTED);
     }
 
@@ -380,13 +380,18 @@ final class JoiningLeader implements Phase {
 
     /**
      * Whether equal zxids prove nothing. A machine that has run alone has the first zxids of every
-     * ensemble, and no digest shows the difference. The leader's vote may be older than its id.
+     * ensemble, and no digest shows the difference. A copy may come from any disk. The vote that
+     * elected the leader may have lacked the leader's id.
      */
     private boolean needsComparison() {
+        boolean mayBeForeign = member.voting().mayBeForeign(leader);
+        if (hasCopy()) {
+            return history.isDisputed() || mayBeForeign || member.replica().ensembleId() == 0;
+        }
         return history.isDisputed()
                 || (leaderIsZabra
                         && history.hasData()
-                        && member.voting().mayBeForeign(leader)
+                        && mayBeForeign
                         && !member.replica().hasWrites());
     }
 

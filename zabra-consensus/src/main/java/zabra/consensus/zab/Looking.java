@@ -78,13 +78,13 @@ final class Looking implements Phase {
         if (keepsVotes()) {
             return;
         }
-        if (member.voting().hasNothingToKeep()) {
+        if (member.voting().mustForget()) {
             member.outgoingCopies().close();
             member.voting().abstain(new Remains.Nothing());
             member.history().forget();
             member.look(
-                    "this server has no znodes, and the other voters have data from elsewhere, so"
-                            + " it now counts as empty");
+                    "the other voters have data from elsewhere, and this server has no znodes of"
+                            + " its own, so it now counts as empty");
         } else if (votesAgain) {
             member.voting().look();
         } else if (member.roster().isVoter(from) && isChosenBy(from, notification)) {

@@ -28,7 +28,7 @@ final class OutgoingCopies {
         boolean gives =
                 history.lastLogged() > 0
                         && history.isSettled()
-                        // After a restore, the copy's epoch could make its voter look excluded.
+                        // Each copy gives way to a restored history.
                         && history.exclusion().isEmpty()
                         && !replica.isUnloaded()
                         && !replica.treeDiffers()
@@ -36,7 +36,9 @@ final class OutgoingCopies {
         return gives ? OptionalLong.of(history.lastLogged()) : OptionalLong.empty();
     }
 
-    /** The tree includes the whole log, because a leader may have acknowledged its end. */
+    /**
+     * The tree includes the whole log, because a client may have the reply to the last transaction.
+     */
     void give(Link link, long voter) {
         if (offer().isEmpty() || !member.roster().electorate().voters().contains(voter)) {
             link.close();

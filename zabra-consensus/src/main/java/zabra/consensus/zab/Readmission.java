@@ -76,7 +76,10 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
                 && members.quorums().containsQuorum(allBut(missing()));
     }
 
-    /** The best voter may have logged a change, and then needs a quorum of each membership. */
+    /**
+     * Whether these voters are a quorum of each known membership, as a leader with an open change
+     * needs.
+     */
     private boolean canElect(Set<Long> voters) {
         return members.electorate().containsQuorum(voters);
     }
@@ -117,7 +120,8 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
 
     /**
      * These voters elect a leader by themselves, unless an operator is replacing a host by editing
-     * the files. Voters with different lists may then count too few votes of each other.
+     * the files. Voters with different lists ignore each other's new voters, so they may elect
+     * nobody.
      */
     private Step besideQuorum(SortedSet<Long> withData) {
         SortedSet<Long> withOtherList = withOtherList();
@@ -147,7 +151,9 @@ record Readmission(Own own, Memberships members, Attendance attendance, long wai
         if (own.autocreate == Autocreate.FALSE
                 || (own.why != Abstention.EMPTY && own.why != Abstention.UNFINISHED_COPY)
                 || !others(Presence.SETTLED).isEmpty()
-                || canElect(withData)) {
+                || canElect(withData)
+                || others(Presence.WITH_DATA, Presence.ABSTAINING).stream()
+                        .anyMatch(voter -> vote(voter).restored())) {
             return OptionalLong.empty();
         }
         long newest = own.remains instanceof Remains.Snapshot(long zxid) ? zxid : 0;

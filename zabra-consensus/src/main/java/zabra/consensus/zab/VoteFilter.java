@@ -5,6 +5,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.election.Election;
+import zabra.consensus.election.Standing;
+import zabra.consensus.quorum.Quorums;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.HistoryEnd;
 import zabra.protocol.quorum.Notification;
@@ -53,11 +55,8 @@ final class VoteFilter {
     /** The voters whose last vote in an election has counted. */
     private final Set<Long> counted = new TreeSet<>();
 
-    /** The id of the ensemble in each member's last vote. */
-    private final Map<Long, Long> ensembles = new TreeMap<>();
-
-    /** The members whose last vote has offered the writes of a single server. */
-    private final Set<Long> ranAlone = new TreeSet<>();
+    /** The last vote of each member, for what that vote says about its sender's data. */
+    private final Map<Long, Notification> lastVotes = new TreeMap<>();
 
     /** The last verdict that operators were told about each server. */
     private final Map<Long, Verdict> reported = new TreeMap<>();
@@ -73,26 +72,24 @@ final class VoteFilter {
     /** Notes a vote that came in any phase. */
     void noteEnsemble(long from, Notification vote) {
         if (member.roster().isMember(from)) {
-            ensembles.put(from, vote.ensembleId());
-            ranAlone.remove(from);
-            if (vote.offeredZxid() > 0
-                    && Zxid.epoch(vote.offeredZxid()) == 0
-                    && vote.ensembleId() == 0) {
-                ranAlone.add(from);
-            }
+            lastVotes.put(from, vote);
             member.effects().foreignData(from, isForeign(from));
         }
     }
 
     /** Whether both servers know the id of their ensemble, and the ids differ. */
     boolean isForeign(long server) {
-        long theirs = ensembles.getOrDefault(server, 0L);
+        long theirs = idOf(server);
         return theirs != 0 && areOfDifferentEnsembles(member.replica().ensembleId(), theirs);
     }
 
     /** Whether only one of the two servers is known to have an id, or the ids differ. */
     boolean mayBeForeign(long server) {
-        return ensembles.getOrDefault(server, 0L) != member.replica().ensembleId();
+        return idOf(server) != member.replica().ensembleId();
+    }
+
+    private long idOf(long server) {
+        return lastVotes.containsKey(server) ? lastVotes.get(server).ensembleId() : 0;
     }
 
     /** An id of 0 is not known. */
@@ -106,15 +103,50 @@ final class VoteFilter {
      */
     boolean meetsOnlyOtherData() {
         boolean other = false;
-        for (long sid : ensembles.keySet()) {
-            if (member.roster().isVoter(sid) && !member.voting().election().isAbsent(sid)) {
-                if (ensembles.get(sid) != 0 && !isForeign(sid)) {
-                    return false;
-                }
-                other |= isForeign(sid) || ranAlone.contains(sid);
+        for (long sid : runningWithData()) {
+            if (idOf(sid) != 0 && !isForeign(sid)) {
+                return false;
             }
+            long offered = lastVotes.get(sid).offeredZxid();
+            other |= isForeign(sid) || (idOf(sid) == 0 && offered > 0 && Zxid.epoch(offered) == 0);
         }
         return other;
+    }
+
+    /**
+     * Whether this server's copy must give way: to a restore, or to the voters with data, if they
+     * have another id and no absent voter can outweigh them.
+     */
+    boolean isCopyOutvoted() {
+        if (lastVotes.keySet().stream()
+                .anyMatch(sid -> isRunning(sid) && lastVotes.get(sid).restored())) {
+            return true;
+        }
+        Set<Long> foreign = runningWithData();
+        foreign.removeIf(sid -> !isForeign(sid));
+        Quorums quorums = member.roster().quorums();
+        boolean allRun =
+                quorums.voters().stream().allMatch(sid -> sid == member.sid() || isRunning(sid));
+        return !foreign.isEmpty()
+                && meetsOnlyOtherData()
+                && (allRun || quorums.containsQuorum(foreign));
+    }
+
+    /** The running voters that vote with their own data. */
+    private Set<Long> runningWithData() {
+        Set<Long> voters = new TreeSet<>(member.roster().quorums().voters());
+        voters.removeIf(sid ->
+                !isRunning(sid)
+                        || Standing.of(lastVotes.get(sid))
+                                .filter(each ->
+                                        each instanceof Standing.Votes
+                                                || each instanceof Standing.Withdraws)
+                                .isEmpty());
+        return voters;
+    }
+
+    private boolean isRunning(long sid) {
+        return lastVotes.containsKey(sid) && !member.voting().election().isAbsent(sid);
     }
 
     private Verdict judge(long from, Notification vote) {

@@ -27,7 +27,7 @@ final class Voting {
     /** After so long, a server without data looks again whom it can help. */
     private static final long SUPPORT_MILLIS = 2_000;
 
-    /** The same number as in a restore. */
+    /** More elections than a voter that was given up can have seen. */
     private static final long SKIPPED_EPOCHS = 1_000;
 
     private final PhaseContext member;
@@ -108,13 +108,20 @@ final class Voting {
     }
 
     /**
-     * Whether this server has a tree without writes, and meets only data from elsewhere. A new
-     * machine that has run alone looks so.
+     * Whether this server must drop a tree that is not this ensemble's. A new machine that has run
+     * alone has such a tree without writes. A waiting voter may have copied one from a foreign
+     * disk.
      */
-    boolean hasNothingToKeep() {
+    boolean mustForget() {
         History history = member.history();
+        if (!history.isSettled()) {
+            return false;
+        }
+        if (!history.isVoting()) {
+            return abstention().equals(Optional.of(Abstention.UNFINISHED_COPY))
+                    && filter.isCopyOutvoted();
+        }
         return filter.meetsOnlyOtherData()
-                && history.currentEpoch() > 0
                 && history.mayForget()
                 && !member.replica().hasWrites()
                 && !member.roster().quorums().containsQuorum(Set.of(member.sid()));
@@ -350,7 +357,13 @@ final class Voting {
         Readmission readmission = readmission();
         dueAt = Learners.NEVER;
         Readmission.Step step = readmission.next();
-        OptionalLong source = readmission.source();
+        // A tree that shows no write is no copy, and must not be fetched again.
+        OptionalLong source =
+                readmission.source().stream()
+                        .filter(voter ->
+                                attendance.vote(voter).orElseThrow().offeredZxid()
+                                        > member.history().lastLogged())
+                        .findFirst();
         if (source.isPresent() && (step instanceof Readmission.Step.Wait || !copy.hasFailed())) {
             copy.ask(source.getAsLong());
         } else {
@@ -426,6 +439,9 @@ final class Voting {
             Notification own = notification.withEnsembleId(member.replica().ensembleId());
             OptionalLong offer =
                     election.isElecting() ? member.outgoingCopies().offer() : OptionalLong.empty();
+            if (member.history().exclusion().isPresent()) {
+                own = own.asRestored();
+            }
             if (offer.isPresent()) {
                 own = own.withOffer(offer.getAsLong());
             }

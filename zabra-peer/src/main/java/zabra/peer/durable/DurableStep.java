@@ -50,7 +50,7 @@ public sealed interface DurableStep {
     record Admit() implements DurableStep {}
 
     /** Replaces the history by an empty tree that does not count, and lowers both epochs. */
-    record Forget(long acceptedEpoch) implements DurableStep {}
+    record Forget(long acceptedEpoch, boolean savesCopy) implements DurableStep {}
 
     /** Reads the whole history into a new tree, and changes no file. It ends with {@code zxid}. */
     record Reload(long zxid) implements DurableStep {}

@@ -97,10 +97,12 @@ public final class DurableSteps {
                 yield new StepResult(true, reload(zxid));
             }
             case DurableStep.Admit _ -> admit();
-            case DurableStep.Forget(long acceptedEpoch) -> {
+            case DurableStep.Forget(long acceptedEpoch, boolean savesCopy) -> {
                 DataTree empty = emptyTree.get();
                 snapshots.expectCopy();
-                install(0, empty, true, true);
+                // After a crash, an empty server with a late epoch would refuse each leader.
+                epochs.lower(epochs.epochs().accepted());
+                install(0, empty, true, !savesCopy);
                 epochs.lower(acceptedEpoch);
                 yield new StepResult(true, empty);
             }

@@ -121,7 +121,7 @@ public final class Startup {
         return load();
     }
 
-    /** An unfinished copy may be the last copy of its writes. Empty if the start must drop it. */
+    /** An unfinished copy may be the last copy of its writes. Empty if there is none to keep. */
     private Optional<Found> keptCopy() throws IOException {
         try {
             return UnfinishedCopy.isKept(snapshots)
@@ -237,9 +237,8 @@ public final class Startup {
         Recovery.Recovered recovered =
                 Repair.unlessNew(found.recovered, found.tree, autocreate(), snapshots, logs);
         if (recovered.lastZxid() < 0) {
-            if (current.isVoter(own.sid()) || !current.members().containsKey(own.sid())) {
-                files.snapshots().expectCopy();
-            }
+            // An observer may hear that it has become a voter.
+            files.snapshots().expectCopy();
             return abstain(current, Abstention.EMPTY, Optional.empty());
         }
         prepareLog(found);

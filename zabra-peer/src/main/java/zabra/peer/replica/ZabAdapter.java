@@ -34,6 +34,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
 import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
+import zabra.tree.Writes;
 
 /**
  * Connects the Zab machine with the rest of a server: it passes on what comes from the other
@@ -300,8 +301,9 @@ public final class ZabAdapter implements EnsembleEffects {
 
     @Override
     public void forget(long acceptedEpoch) {
+        boolean hasWrites = applier.loggedWrites().last() != Writes.NONE;
         transfer.expectTree();
-        journal.perform(new DurableStep.Forget(acceptedEpoch));
+        journal.perform(new DurableStep.Forget(acceptedEpoch, hasWrites));
     }
 
     @Override

@@ -28,6 +28,7 @@ import zabra.protocol.MarshallingException;
  *    long ZABRAKPR          only with keeper.extensions; m is -1 in the same way
  *    long ZABRAFST          only if failover.timeoutMs is above 0; m is -1 in the same way
  *    long ZABRAEMP          only from a server without data of its own; m is -1 in the same way
+ *    long ZABRARST          only from a server that a restore has left; m is -1 in the same way
  *    long ZABRAENS, long id only if the sender's data has an id; m is -1 in the same way
  *    long ZABRASNP, long zxid only from a server without its log; m is -1 in the same way
  *    long ZABRACPY, long zxid only from a server that offers its tree; m is -1 in the same way
@@ -86,7 +87,10 @@ public record Notification(
         /** The sender has the fast failover. */
         FAST_FAILOVER(0x5a41_4252_4146_5354L),
         /** The sender has no data that could count, although its vote has an epoch. */
-        EMPTY(0x5a41_4252_4145_4d50L);
+        EMPTY(0x5a41_4252_4145_4d50L),
+
+        /** The sender has the history that a restore has left. */
+        RESTORED(0x5a41_4252_4152_5354L);
 
         private final long bytes;
 
@@ -193,6 +197,10 @@ public record Notification(
         return with(Mark.EMPTY);
     }
 
+    public Notification asRestored() {
+        return with(Mark.RESTORED);
+    }
+
     private Notification with(Mark mark) {
         Set<Mark> more = EnumSet.of(mark);
         more.addAll(marks);
@@ -231,6 +239,10 @@ public record Notification(
 
     public boolean fastFailover() {
         return marks.contains(Mark.FAST_FAILOVER);
+    }
+
+    public boolean restored() {
+        return marks.contains(Mark.RESTORED);
     }
 
     public boolean empty() {

@@ -422,7 +422,7 @@ final class ServerProcess {
                 }
                 checks.admitted(name);
             }
-            case DurableStep.Forget(long accepted) -> {
+            case DurableStep.Forget(long accepted, _) -> {
                 durable = 0;
                 machine.corruption().filesLost();
                 checks.epochs(name, accepted, 0);

@@ -306,7 +306,9 @@ final class DirectoryCheck {
                     report.add(
                             FindingKind.DATA_MISSING.found(
                                     dirs.snapshotFiles().resolve("copying")
-                                            + " marks the data as an unfinished copy.",
+                                            + " marks the data as a copy up to "
+                                            + Zxid.toString(abstains.recovered().lastZxid())
+                                            + ", which may lack later writes.",
                                     WAITS));
             case StartOutcome.Abstains _ -> {
                 permissions();

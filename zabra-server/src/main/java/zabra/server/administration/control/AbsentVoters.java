@@ -17,7 +17,7 @@ record AbsentVoters(Peer peer, ServerEvents events) {
 
     private static final Logger LOG = Loggers.of(AbsentVoters.class);
 
-    /** A server that does not wait must refuse, or the order could end a later wait. */
+    /** A server that does not wait must refuse, or the request could end a later wait. */
     GiveUp check(List<Long> sids) {
         Optional<ServerFacts.Abstains> own = events.abstains();
         for (long sid : sids) {
