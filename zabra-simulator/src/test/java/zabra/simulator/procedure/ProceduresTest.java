@@ -26,7 +26,7 @@ final class ProceduresTest {
      * These seeds still have a fault: an operator is editing the members, and Zabra serves only
      * when the last server has the new list. Remove a seed when it is mended.
      */
-    private static final List<Long> OPEN_FAULTS = List.of(49L, 85L, 157L);
+    private static final List<Long> OPEN_FAULTS = List.of(49L, 85L);
 
     @Test
     void onlyTheKnownSeedsHaveAFault() {
