@@ -35,7 +35,7 @@ class PlantedMemberBugsTest {
     @Test
     void forgettingTheProposedMembersIsFound() {
         // A quorum that forgets a committed change also locks out the servers that remember it.
-        found(forgetting(NEXT::equals)).from(477).by("history stays", "healed servers agree");
+        found(forgetting(NEXT::equals)).from(217).by("history stays", "healed servers agree");
     }
 
     /** Servers that were away while the members changed never learn of it. */
