@@ -335,7 +335,8 @@ public final class ZabraServer implements AutoCloseable {
                         environment.clock(),
                         disks.journal(),
                         disks.snapshots(),
-                        ThreadLocalRandom.current(),
+                        // Other threads draw from it, and each must ask for its own generator.
+                        () -> ThreadLocalRandom.current().nextLong(),
                         events));
     }
 
