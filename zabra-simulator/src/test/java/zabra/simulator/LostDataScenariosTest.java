@@ -60,6 +60,7 @@ final class LostDataScenariosTest {
         A_CRASH_WHILE_A_TREE_GIVES_WAY(3, Run::crashWhileGivingWay),
         A_PROMOTED_OBSERVER_DOES_NOT_VOTE_WITH_ITS_COPY(3, Run::loseAPromotedObserver),
 
+        A_LATE_EPOCH_WITHOUT_ZNODES_OR_ID_GIVES_WAY(3, Run::joinWithALateEpoch),
         A_ROLLING_UPDATE_WITHOUT_VOLUMES(3, Run::replaceEachDiskInTurn),
         A_COPY_OUTLIVES_A_RESTART_AND_IS_PASSED_ON(3, Run::passACopyOn),
         A_COPY_HAS_THE_END_OF_THE_LOG(3, Run::copyAnUndeliveredWrite),
@@ -434,6 +435,29 @@ final class LostDataScenariosTest {
             }
             ensemble.start(servers);
             assertAllHave("/b");
+        }
+
+        /** The third machine has started alone several times, and no id shows that. */
+        void joinWithALateEpoch() {
+            Machine alone = all.get(2);
+            alone.kill();
+            write("/a");
+            ensemble.judgingNothing();
+            alone.replaceDisk();
+            alone.writeNoId();
+            alone.configure(Membership.majority(0, List.of(Ensembles.candidate(3))), false);
+            for (int start = 0; start < 5; start++) {
+                ensemble.start(alone);
+                ensemble.await("it serves alone", alone::isServing);
+                ensemble.connect(alone).walkAway();
+                alone.kill();
+            }
+            alone.configure(
+                    Membership.majority(
+                            0, Stream.of(1L, 2L, 3L).map(Ensembles::candidate).toList()),
+                    false);
+            ensemble.start(alone);
+            assertAllHave("/a");
         }
 
         private void beginBesideASurvivor() {

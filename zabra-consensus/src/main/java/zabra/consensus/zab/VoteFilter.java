@@ -196,13 +196,20 @@ final class VoteFilter {
         }
     }
 
-    /** A healthy leader names the previous epoch until it has synchronized a quorum. */
-    private void reportEarlierEpoch(long from, Notification vote) {
+    /**
+     * Whether a quorum has a leader of an earlier epoch. A healthy leader names the previous epoch
+     * only until it has synchronized a quorum.
+     */
+    boolean seesLastingEarlierEpoch() {
         long since = member.now() - member.options().timing().syncMillis();
         Set<Long> lasting = new TreeSet<>(earlierSince.keySet());
         lasting.removeIf(voter -> earlierSince.get(voter) > since);
+        return member.roster().quorums().containsQuorum(lasting);
+    }
+
+    private void reportEarlierEpoch(long from, Notification vote) {
         if (from == vote.leader()
-                && member.roster().quorums().containsQuorum(lasting)
+                && seesLastingEarlierEpoch()
                 && isNews(from, Verdict.EARLIER_EPOCH)) {
             member.effects()
                     .leaderRefused(

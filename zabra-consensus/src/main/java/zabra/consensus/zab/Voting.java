@@ -121,7 +121,7 @@ final class Voting {
             return abstention().equals(Optional.of(Abstention.UNFINISHED_COPY))
                     && filter.isCopyOutvoted();
         }
-        return filter.meetsOnlyOtherData()
+        return (filter.meetsOnlyOtherData() || filter.seesLastingEarlierEpoch())
                 && history.mayForget()
                 && !member.replica().hasWrites()
                 && !member.roster().quorums().containsQuorum(Set.of(member.sid()));
