@@ -49,7 +49,7 @@ final class StateComparison {
 
     private String difference;
 
-    /** Reads both trees once more. */
+    /** Reads both trees once more. The sample of an unloaded tree may lack those znodes. */
     private final BooleanSupplier sameSystemZnodes;
 
     /**
@@ -70,10 +70,7 @@ final class StateComparison {
         ownZxid = own.lastZxid();
         present = new PastDigest(received.lastZxid(), received.digest());
         sameSystemZnodes =
-                () ->
-                        own.isUnloaded()
-                                ? ownZxid <= received.lastZxid()
-                                : systemChanges(own).equals(systemChanges(received));
+                () -> !own.isUnloaded() && systemChanges(own).equals(systemChanges(received));
         // A leader proposes only after the history before its epoch is committed.
         reach = Zxid.of(Zxid.epoch(lastLogged), 0);
         reached(received.lastZxid());
