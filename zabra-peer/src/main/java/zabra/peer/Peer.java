@@ -16,6 +16,7 @@ import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.Extensions;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
+import zabra.peer.exchange.UnrestoredSessions;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.load.Accounting;
@@ -73,6 +74,7 @@ public final class Peer {
                         tree,
                         treeLock,
                         watches,
+                        new UnrestoredSessions(),
                         acls,
                         budget,
                         pieces,

@@ -14,6 +14,7 @@ import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.replica.ReplicaMemory;
+import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
@@ -25,6 +26,9 @@ import zabra.protocol.WatcherEvent;
 @Tag("mutation")
 final class WatchMemoryTest {
     private static final String LONG = "/" + "n".repeat(100_000);
+    private static final List<String> CACHED =
+            IntStream.range(0, 2_000).mapToObj(i -> "/" + "c".repeat(1_000) + i).toList();
+
     private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));
     private final PeerHarness.Client writer = harness.connect();
 
@@ -252,6 +256,91 @@ final class WatchMemoryTest {
         IntStream.range(0, watches).forEach(i -> exists(cache, prefix + i));
         harness.pass(2);
         return cache;
+    }
+
+    /** Watches existing znodes that take a fifth of the stored part. */
+    private PeerHarness.Client largeCache() {
+        CACHED.forEach(path -> writer.create(1, path, ""));
+        harness.pass(2);
+        assertThat(writer.errors()).containsOnly(ErrorCode.OK);
+        PeerHarness.Client cache = harness.connect();
+        CACHED.forEach(path -> exists(cache, path));
+        assertThat(cache.errors()).containsOnly(ErrorCode.OK);
+        harness.pass(2);
+        return cache;
+    }
+
+    @Test
+    void aCacheKeepsItsWatchesBesideAFullTreeAndALeak() {
+        PeerHarness.Client cache = largeCache();
+        PeerHarness.Client leaker = leak();
+        assertThat(growTreeTo(200, leaker)).contains(ErrorCode.SYSTEMERROR);
+        assertThat(leaker.transport.aborted).isTrue();
+
+        CACHED.forEach(path -> writer.setData(1, path, ""));
+        harness.pass(1000);
+        assertThat(paths(cache)).isEqualTo(CACHED);
+        // The tree does not take the room of the watches that have fired.
+        writer.frames();
+        assertThat(growTreeTo(95, cache)).contains(ErrorCode.SYSTEMERROR);
+
+        CACHED.forEach(path -> exists(cache, path));
+        CACHED.forEach(path -> exists(cache, path));
+        assertThat(cache.errors()).containsOnly(ErrorCode.OK);
+        harness.pass(1000);
+        assertThat(cache.transport.aborted).isFalse();
+    }
+
+    /** The client returns to the session of {@link #writer}, and restores its watches. */
+    private PeerHarness.Client returnWith(List<String> missing) {
+        PeerHarness.Client client = harness.new Client();
+        client.connect(writer.sessionId, writer.password);
+        harness.pass(2);
+        if (!ConnectResponse.read(client.frames().getFirst()).isRefused()) {
+            for (String path : missing) {
+                var watches =
+                        new SetWatches(
+                                0, List.of(), List.of(path), List.of(), List.of(), List.of());
+                client.request(
+                        -8, OpCode.SET_WATCHES, out -> watches.write(out, OpCode.SET_WATCHES));
+            }
+        }
+        return client;
+    }
+
+    private boolean hasSession(PeerHarness.Client client) {
+        return harness.peer.tree().sessions().containsKey(client.sessionId);
+    }
+
+    @Test
+    void aSessionEndsIfItsWatchesNeverFit() {
+        List<String> tooMany = IntStream.range(0, 100).mapToObj(i -> LONG + i).toList();
+        int timeoutMillis = writer.connection.session().timeoutMillis();
+        for (int millis = 0; hasSession(writer); millis += 1_000) {
+            assertThat(millis).isLessThan(2 * timeoutMillis + 10_000);
+            PeerHarness.Client returned = returnWith(tooMany);
+            assertThat(returned.transport.closed).isTrue();
+            returned.connection.onClosed();
+            harness.pass(1_000);
+        }
+    }
+
+    @Test
+    void aSessionLivesOnIfItsWatchesFitAtTheNextReturn() {
+        int timeoutMillis = writer.connection.session().timeoutMillis();
+        returnWith(IntStream.range(0, 100).mapToObj(i -> LONG + i).toList()).connection.onClosed();
+        harness.pass(1_000);
+
+        PeerHarness.Client returned = returnWith(List.of("/a", "/b"));
+        assertThat(returned.connection.isSessionless()).isFalse();
+        for (int millis = 0; millis < 3 * timeoutMillis; millis += 1_000) {
+            returned.request(-2, OpCode.PING, _ -> {});
+            harness.pass(1_000);
+        }
+        assertThat(returned.errors()).containsOnly(ErrorCode.OK);
+        returned.create(1, "/a", "");
+        harness.pass(2);
+        assertThat(returned.xids()).containsExactly(-1, 1);
     }
 
     /** Charges other memory, until this percentage of the stored part is in use. */

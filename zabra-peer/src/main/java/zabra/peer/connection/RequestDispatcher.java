@@ -139,7 +139,8 @@ final class RequestDispatcher implements FrameInput.Owner {
             return true;
         }
         Route route = Route.of(op);
-        if (lacksBlock(route) && !connection.handshake.answersWithoutSession()) {
+        if (lacksSession(route)
+                && !connection.handshake.answersWithoutSession(restoresWatches(op))) {
             return false;
         }
         if (!connection.turn.take(op, route, length)) {
@@ -176,10 +177,10 @@ final class RequestDispatcher implements FrameInput.Owner {
     }
 
     /**
-     * Whether a returning client, which the access rules keep from its session, does something else
-     * than log in.
+     * Whether a returning client does something else than log in, while the access rules or its
+     * watches keep it from its session.
      */
-    private boolean lacksBlock(Route route) {
+    private boolean lacksSession(Route route) {
         return connection.state() == ConnectionState.LOGIN
                 && login.isEnough()
                 && route != Route.AUTH
@@ -192,9 +193,7 @@ final class RequestDispatcher implements FrameInput.Owner {
         request.read(op);
         admin.inspect(request);
         // A client may restore its watches before it logs in. The rules check each event.
-        if (lacksBlock(route)
-                && route != Route.PING
-                && op.effect() != Effect.Read.RESTORES_WATCHES) {
+        if (lacksSession(route) && route != Route.PING && !restoresWatches(op)) {
             return access.refuse(xid, request);
         }
         Verdict verdict =
@@ -299,9 +298,7 @@ final class RequestDispatcher implements FrameInput.Owner {
             return Math.max(bytes, ReplySizes.TOO_LARGE);
         }
         // Restored watches are answered with many short frames.
-        if (op.effect() != Effect.Read.RESTORES_WATCHES
-                && !admission.isEarly()
-                && !connection.longReplies.admit(bytes)) {
+        if (!restoresWatches(op) && !admission.isEarly() && !connection.longReplies.admit(bytes)) {
             return WAIT;
         }
         bytes += margin(op);
@@ -317,7 +314,11 @@ final class RequestDispatcher implements FrameInput.Owner {
      * not, because they report these writes later.
      */
     private boolean awaitsMove(OpCode op) {
-        return isMovePending() && (op == null || op.effect() != Effect.Read.RESTORES_WATCHES);
+        return isMovePending() && !restoresWatches(op);
+    }
+
+    private static boolean restoresWatches(OpCode op) {
+        return op != null && op.effect() == Effect.Read.RESTORES_WATCHES;
     }
 
     boolean isMovePending() {

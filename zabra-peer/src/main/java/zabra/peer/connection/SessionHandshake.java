@@ -13,7 +13,8 @@ import zabra.protocol.OpCode;
 /**
  * Takes a connection from its ConnectRequest to an open session. If the server requires a login, or
  * the access rules have no block for it yet, a returning client gets its session in two steps, one
- * before the login and one after it. Lane thread only.
+ * before the login and one after it. A client whose watches did not fit at its last return also
+ * gets two steps: before its watches, and after them. Lane thread only.
  */
 final class SessionHandshake {
     /** The heap that an idle connection takes, without and with TLS. */
@@ -39,6 +40,9 @@ final class SessionHandshake {
 
     private boolean newSession;
 
+    /** Whether the second step waits for the client's watches. */
+    private boolean awaitsWatches;
+
     SessionHandshake(ClientConnection connection, ConnectionContext context, Transport transport) {
         this.connection = connection;
         this.context = context;
@@ -46,7 +50,7 @@ final class SessionHandshake {
     }
 
     boolean awaitsLogin() {
-        return returning != null;
+        return returning != null && !isLoggedIn();
     }
 
     boolean asksForNewSession() {
@@ -78,6 +82,7 @@ final class SessionHandshake {
         if (request.sessionId() == 0) {
             connection.handle.limits().setNewSession(context.shared.limits().current());
         }
+        awaitsWatches = !newSession && context.shared.unrestored().contains(request.sessionId());
         returning = request.sessionId() != 0 && !mayResume() ? request : null;
         returnedMillis = context.clock.monotonicMillis();
         timeoutMillis = context.clampTimeout(request.timeoutMillis());
@@ -88,29 +93,36 @@ final class SessionHandshake {
     /** An authentication packet or a SASL token was answered. */
     void loginAnswered() {
         if (returning != null && mayResume()) {
+            context.shared.unrestored().remove(returning.sessionId());
             open(returning, OpenStep.AFTER_LOGIN);
             returning = null;
         }
     }
 
     private boolean mayResume() {
+        return !awaitsWatches && isLoggedIn();
+    }
+
+    private boolean isLoggedIn() {
         return connection.login.isEnough()
                 && context.shared.access().mayResumeSession(connection.identities());
     }
 
     /**
-     * A returning client has sent a request or a ping, although it had no block. Returns whether
-     * the server may answer without the session. Otherwise the connection pauses or ends.
+     * A returning client has sent a request or a ping before the second step. Returns whether the
+     * server may answer without the session. Otherwise the connection pauses or ends.
      */
-    boolean answersWithoutSession() {
+    boolean answersWithoutSession(boolean restoresWatches) {
+        boolean late = context.clock.monotonicMillis() - returnedMillis > timeoutMillis / 4;
+        // Clients send all their watches before any other request.
+        awaitsWatches &= restoresWatches && !late;
         if (mayResume()) {
-            // The rules have changed.
             loginAnswered();
             return false;
         }
         // A client trusts its session for two thirds of the timeout after a reply. Only the
         // ConnectRequest has extended this session, so the client must send another one.
-        if (context.clock.monotonicMillis() - returnedMillis > timeoutMillis / 4) {
+        if (late) {
             connection.close(CloseReason.LAST_REPLY);
             return false;
         }

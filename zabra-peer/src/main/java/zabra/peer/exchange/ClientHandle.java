@@ -60,6 +60,7 @@ public final class ClientHandle implements Watcher {
     /** The last section of this connection in the lane's batch, if it has events. */
     EventBlock.Selection openEvents;
 
+    private long peakWeight;
     private boolean used;
     private boolean keeperForm;
     private boolean gone;
@@ -133,6 +134,16 @@ public final class ClientHandle implements Watcher {
     @Override
     public void watchCounted(String path, int change) {
         limits.count(Resource.WATCHES, path, change);
+    }
+
+    @Override
+    public void setPeakWeight(long bytes) {
+        peakWeight = bytes;
+    }
+
+    @Override
+    public long peakWeight() {
+        return peakWeight;
     }
 
     /** 0 before the session is open. */

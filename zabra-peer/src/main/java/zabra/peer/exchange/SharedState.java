@@ -20,6 +20,7 @@ public record SharedState(
         DataTree tree,
         TreeLock treeLock,
         Watches watches,
+        UnrestoredSessions unrestored,
         Acls acls,
         MemoryBudget budget,
         SharedPieces pieces,

@@ -98,7 +98,7 @@ public final class MemoryBudget {
         return switch (kind) {
             case TREE -> Math.max(0, used + room);
             case SESSIONS -> budget / 8;
-            case WATCHES -> Math.clamp(used + room, working / 8, budget / 2);
+            case WATCHES -> Math.clamp(used + room, limits.watchBytesMin(), budget / 2);
             case CONNECTIONS -> budget / 4;
             case IDENTITIES, INPUT -> working / 16 + spare / 16;
             // A learner's requests must fit into the queue of its link.

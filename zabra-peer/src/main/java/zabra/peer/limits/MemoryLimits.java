@@ -32,6 +32,7 @@ public record MemoryLimits(
     /** The buffers and the cache of one event loop. */
     private static final long LANE_BYTES = 2L << 20;
 
+    private static final int ROOM_PERCENT = 97;
     private static final long WORKING_BYTES_BASE = 24L << 20;
     private static final long REPLY_CACHE_BYTES_MAX = 64L << 20;
     private static final long LINK_BYTES_MAX = 128L << 20;
@@ -60,6 +61,16 @@ public record MemoryLimits(
     /** What znodes, sessions, watches and connections may take together. */
     public long storedBytesMax() {
         return budgetBytes - workingBytes;
+    }
+
+    /** A full stored part has room again below this size. */
+    public long storedBytesLow() {
+        return storedBytesMax() / 100 * ROOM_PERCENT;
+    }
+
+    /** Watches may take this much beside a full tree. */
+    public long watchBytesMin() {
+        return workingBytes / 8;
     }
 
     /**

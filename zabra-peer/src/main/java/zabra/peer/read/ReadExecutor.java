@@ -9,6 +9,7 @@ import zabra.peer.access.Need;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.SharedState;
+import zabra.peer.exchange.UnrestoredSessions;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.WatchLimit;
@@ -54,6 +55,7 @@ public final class ReadExecutor {
     private final MemoryBudget budget;
     private final ReplySizes sizes;
     private final WatchLimit watchLimit;
+    private final UnrestoredSessions unrestored;
     private final KeeperReads keeper;
     final ZnodeContent content;
     private final PeerEvents events;
@@ -61,6 +63,7 @@ public final class ReadExecutor {
     public ReadExecutor(SharedState shared, PeerEvents events) {
         this.tree = shared.tree();
         this.watches = shared.watches();
+        this.unrestored = shared.unrestored();
         this.acls = shared.acls();
         this.access = shared.access();
         this.eventGate = shared.eventGate();
@@ -92,6 +95,7 @@ public final class ReadExecutor {
                 replyBytes == ReplySizes.FORBIDDEN ? Limit.MULTI_READ : Limit.REPLY_SIZE,
                 connection.remoteAddress());
         if (setsWatches(op)) {
+            setUnrestored(connection);
             return false;
         }
         ReplyFrames.writeReply(
@@ -139,7 +143,8 @@ public final class ReadExecutor {
         try {
             if (setsWatches(op)) {
                 SetWatches request = SetWatches.read(in, op);
-                if (!hasRoom(connection, request)) {
+                if (!hasRoom(connection, request, scratch.view)) {
+                    setUnrestored(connection);
                     return false;
                 }
                 pieces.begin(out);
@@ -179,60 +184,87 @@ public final class ReadExecutor {
         out.patchInt(frame, out.position() - frame - 4 + pieces.length());
     }
 
-    private boolean hasRoom(ClientHandle watcher, SetWatches request) {
-        long bytes =
+    private void setUnrestored(ClientHandle connection) {
+        long attached = connection.sessionId();
+        unrestored.add(attached != 0 ? attached : connection.sessionIdBeforeLogin());
+    }
+
+    private boolean hasRoom(ClientHandle watcher, SetWatches request, ZnodeView view) {
+        // A persistent watch is in both tables.
+        List<String> mayBeMissing =
                 Stream.of(
-                                request.data(),
                                 request.exist(),
-                                request.child(),
+                                request.persistent(),
                                 request.persistent(),
                                 request.persistentRecursive())
                         .flatMap(List::stream)
-                        .mapToLong(Watches::heapBytes)
-                        .sum();
-        return hasRoom(watcher, bytes, Limit.WATCHER);
+                        .toList();
+        long bytes =
+                weight(request.data().stream())
+                        + weight(request.child().stream())
+                        + weight(mayBeMissing.stream());
+        long missingBytes = weight(mayBeMissing.stream().filter(path -> !tree.find(path, view)));
+        return report(
+                watcher,
+                watchLimit.hasRoom(watcher, bytes, missingBytes, /* restores= */ true),
+                Limit.WATCHER);
     }
 
-    private boolean hasRoom(ClientHandle watcher, long bytes, Limit otherwise) {
-        boolean room = watchLimit.hasRoom(watcher, bytes);
+    private static long weight(Stream<String> paths) {
+        return paths.mapToLong(Watches::weight).sum();
+    }
+
+    /** Acts on a decision of the {@link WatchLimit}, and returns that decision. */
+    private boolean report(ClientHandle watcher, boolean room, Limit otherwise) {
         if (!room) {
             events.limitReached(otherwise, watcher.remoteAddress());
-        } else if (watchLimit.toDisconnect() instanceof ClientHandle greedy) {
+        } else if (watchLimit.toDisconnect() instanceof ClientHandle leaking) {
             // Reads do not wake the replica, which would notice the excess only at its next tick.
-            greedy.disconnect(Limit.WATCHER);
+            leaking.disconnect(Limit.WATCHER);
         }
         return room;
     }
 
-    /** Sets a standard watch on the data or the children, unless a limit refuses it. */
+    /** Sets a standard watch on the data or the children of a znode, unless a limit refuses it. */
     ErrorCode watch(ClientHandle watcher, String path, boolean children, ReadBuffers scratch) {
+        return watch(watcher, path, children, /* missing= */ false, scratch);
+    }
+
+    private ErrorCode watch(
+            ClientHandle watcher,
+            String path,
+            boolean children,
+            boolean missing,
+            ReadBuffers scratch) {
         if (watcher.limits().isEmpty() && watchLimit.hasPlenty(Watches.heapBytes(path))) {
-            scratch.watches.add(path, watcher, children);
+            scratch.watches.add(path, watcher, children, missing);
             return ErrorCode.OK;
         }
         // A limit needs exact counts.
         scratch.watches.register();
-        ErrorCode error = admitWatch(watcher, path, !children, children);
+        ErrorCode error = admitWatch(watcher, path, !children, children, missing);
         if (error == ErrorCode.OK) {
-            scratch.watches.add(path, watcher, children);
+            scratch.watches.add(path, watcher, children, missing);
             scratch.watches.register();
         }
         return error;
     }
 
     private ErrorCode admitWatch(
-            ClientHandle watcher, String path, boolean data, boolean children) {
-        if (!watcher.limits().isEmpty()) {
-            int more =
-                    (data && !watches.has(path, watcher, false) ? 1 : 0)
-                            + (children && !watches.has(path, watcher, true) ? 1 : 0);
-            if (more > 0 && watcher.limits().refusesWatch(path, more)) {
-                return ErrorCode.SYSTEMERROR;
-            }
+            ClientHandle watcher, String path, boolean data, boolean children, boolean missing) {
+        int more =
+                (data && !watches.has(path, watcher, false) ? 1 : 0)
+                        + (children && !watches.has(path, watcher, true) ? 1 : 0);
+        if (more == 0) {
+            return ErrorCode.OK;
         }
-        return hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)
-                ? ErrorCode.OK
-                : ErrorCode.SYSTEMERROR;
+        if (!watcher.limits().isEmpty() && watcher.limits().refusesWatch(path, more)) {
+            return ErrorCode.SYSTEMERROR;
+        }
+        long bytes = more * Watches.weight(path);
+        boolean room =
+                watchLimit.hasRoom(watcher, bytes, missing ? bytes : 0, /* restores= */ false);
+        return report(watcher, room, Limit.WATCHES) ? ErrorCode.OK : ErrorCode.SYSTEMERROR;
     }
 
     private ErrorCode body(
@@ -251,7 +283,7 @@ public final class ReadExecutor {
                             : getChildren(connection, in, identities, scratch, out, op);
             case ACL -> getAcl(in, identities, scratch, out);
             case PARTS -> multiRead(KeeperReads.formOf(connection), in, identities, scratch, out);
-            case ADDS_WATCH -> addWatch(connection, in, out);
+            case ADDS_WATCH -> addWatch(connection, in, scratch.view, out);
             case CHECKS_WATCHES -> matchWatches(connection, in, false);
             case REMOVES_WATCHES -> matchWatches(connection, in, true);
             case EPHEMERALS -> getEphemerals(connection, in, identities, scratch.pieces, out);
@@ -325,7 +357,7 @@ public final class ReadExecutor {
         // Also if the znode does not exist: the watch waits for its creation.
         ErrorCode error =
                 watch && watcher != null
-                        ? watch(watcher, string(in, offset, length), false, scratch)
+                        ? watch(watcher, string(in, offset, length), false, !found, scratch)
                         : ErrorCode.OK;
         if (error != ErrorCode.OK) {
             return error;
@@ -412,7 +444,8 @@ public final class ReadExecutor {
         return ErrorCode.OK;
     }
 
-    private ErrorCode addWatch(ClientHandle watcher, JuteReader in, JuteWriter out) {
+    private ErrorCode addWatch(
+            ClientHandle watcher, JuteReader in, ZnodeView view, JuteWriter out) {
         String path = in.readString();
         WatchMode mode =
                 switch (in.readInt()) {
@@ -421,11 +454,16 @@ public final class ReadExecutor {
                     default -> throw new MarshallingException("unknown watch mode");
                 };
         if (path != null) {
-            ErrorCode error = admitWatch(watcher, path, true, mode == WatchMode.PERSISTENT);
+            boolean missing = !tree.find(path, view);
+            ErrorCode error =
+                    admitWatch(watcher, path, true, mode == WatchMode.PERSISTENT, missing);
             if (error != ErrorCode.OK) {
                 return error;
             }
             watches.addPersistent(path, watcher, mode);
+            if (missing) {
+                watches.setMissing(path);
+            }
         }
         out.writeInt(0);
         return ErrorCode.OK;

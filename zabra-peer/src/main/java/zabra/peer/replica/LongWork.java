@@ -123,7 +123,7 @@ final class LongWork {
 
     /** Whether the watches of this closed connection must be removed later. */
     boolean defers(ClientHandle closed) {
-        return defersStep(watches.heapBytes(closed) > WATCH_BYTES_MAX);
+        return defersStep(watches.weight(closed).bytes() > WATCH_BYTES_MAX);
     }
 
     private boolean hasManyEphemerals(long sessionId) {

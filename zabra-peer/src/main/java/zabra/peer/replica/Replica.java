@@ -157,7 +157,8 @@ public final class Replica implements ReplicaInbox {
                         sessions,
                         ports,
                         longWork,
-                        alone ? null : ensemble.port());
+                        alone ? null : ensemble.port(),
+                        options.tickMillis());
         serving = new ServingState(ports, shared.lease(), options.tickMillis(), ensemble);
         applier =
                 new Applier(

@@ -1,6 +1,7 @@
 package zabra.peer.replica;
 
 import java.util.List;
+import java.util.OptionalLong;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.Mailbox;
@@ -55,9 +56,6 @@ public final class ReplicaMemory {
     /** In their time watchers must read events that take this much memory. */
     private static final int CATCH_UP_BYTES = 2 << 20;
 
-    /** The tree may grow again below this part of the limit. */
-    private static final int ROOM_PERCENT = 97;
-
     private static final int SESSION_BYTES = 192;
 
     /** A decoded transaction, and its places in queues. */
@@ -75,6 +73,7 @@ public final class ReplicaMemory {
     private final AuditTrail audit;
     private final Watches watches;
     private final WatchLimit watchLimit;
+    private final TreeRoom treeRoom;
     private final Preparer preparer;
     private final Sessions sessions;
     private final PeerPorts ports;
@@ -126,13 +125,15 @@ public final class ReplicaMemory {
             Sessions sessions,
             PeerPorts ports,
             LongWork longWork,
-            EnsemblePort links) {
+            EnsemblePort links,
+            int tickMillis) {
         this.budget = shared.budget();
         this.limits = budget.limits();
         this.tree = shared.tree();
         this.treeLock = shared.treeLock();
         this.watches = shared.watches();
         this.watchLimit = new WatchLimit(watches, budget);
+        this.treeRoom = new TreeRoom(tickMillis);
         this.preparer = preparer;
         this.sessions = sessions;
         this.ports = ports;
@@ -261,7 +262,7 @@ public final class ReplicaMemory {
         auditBehind = audit.isBehind();
         boundWaits(nowMillis);
         if (!tree.isUnloaded()) {
-            decideOnGrowth();
+            decideOnGrowth(nowMillis);
         }
     }
 
@@ -300,25 +301,44 @@ public final class ReplicaMemory {
         }
     }
 
-    private void decideOnGrowth() {
+    private void decideOnGrowth(long nowMillis) {
         long stored = budget.storedBytes();
+        long watchBytes = budget.of(MemoryKind.WATCHES).used();
         long max = limits.storedBytesMax();
-        long fullBytes = storeFull ? max / 100 * ROOM_PERCENT : max;
-        boolean full = stored >= fullBytes;
-        if (full && stored - budget.of(MemoryKind.WATCHES).used() < fullBytes) {
-            // The watches fill the stored part, so a greedy connection must go before creates fail.
-            disconnect(watchLimit.greedy());
-            long borrowing = stored - watchLimit.borrowedBytesMax();
-            full = Math.max(watchLimit.storedBytesWithoutGreedy(), borrowing) >= fullBytes;
+        long fullBytes = storeFull ? limits.storedBytesLow() : max;
+        if (stored >= fullBytes && stored - watchBytes < fullBytes) {
+            // The watches fill the stored part, so a leak must go before creates fail.
+            disconnect(watchLimit.leaking());
         }
+        // Only a tree near its limit needs the exact number, for which all watchers are visited.
+        long kept = stored + watchBytes < fullBytes ? 0 : watchLimit.keptBytes();
+        long reserved = max - treeRoom.add(max - kept, nowMillis);
+        long needed =
+                Math.max(stored - watchBytes + reserved, stored - watchLimit.borrowedBytesMax());
+        boolean full = needed >= fullBytes;
         if (full != storeFull) {
             storeFull = full;
-            ports.events().storeFull(full, stored, max);
+            ports.events().storeFull(full, needed, max);
         }
     }
 
     /**
-     * Frees what can be freed: the space of deleted znodes, and what stalled or greedy clients
+     * On a learner: the room that its watches leave in the stored part. Empty if the watches fit
+     * beside any tree that the leader allows.
+     */
+    OptionalLong roomBesideWatches() {
+        long min = limits.watchBytesMin();
+        long kept = watches.heapBytes() > min ? watchLimit.keptBytes() : 0;
+        return kept > min ? OptionalLong.of(limits.storedBytesMax() - kept) : OptionalLong.empty();
+    }
+
+    /** On a leader: a learner has reported its {@link #roomBesideWatches}. */
+    void learnerHasRoom(long bytes, long nowMillis) {
+        treeRoom.add(bytes, nowMillis);
+    }
+
+    /**
+     * Frees what can be freed: the space of deleted znodes, and what stalled or leaking clients
      * keep.
      */
     void reclaim(long nowMillis, List<Mailbox> lanes) {

@@ -32,6 +32,7 @@ import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.quorum.TreeRoomEntry;
 import zabra.protocol.txn.PastDigest;
 import zabra.tree.DataTree;
 import zabra.tree.Writes;
@@ -420,6 +421,9 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void touched(long learner, List<SessionTouch> touches, long askedMillis) {
         parts.leaderSessions().touched(learner, touches, askedMillis);
+        long nowMillis = parts.ports().clock().monotonicMillis();
+        TreeRoomEntry.find(touches)
+                .ifPresent(bytes -> parts.memory().learnerHasRoom(bytes, nowMillis));
     }
 
     @Override
@@ -439,7 +443,13 @@ public final class ZabAdapter implements EnsembleEffects {
 
     @Override
     public List<SessionTouch> takeTouches(boolean leaderIsZabra) {
-        return parts.sessions().reports().take(leaderIsZabra);
+        List<SessionTouch> touches = parts.sessions().reports().take(leaderIsZabra);
+        if (leaderIsZabra) {
+            parts.memory()
+                    .roomBesideWatches()
+                    .ifPresent(bytes -> touches.add(TreeRoomEntry.of(bytes)));
+        }
+        return touches;
     }
 
     // ---- serving

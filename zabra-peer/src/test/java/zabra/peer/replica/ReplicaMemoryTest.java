@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,7 +59,8 @@ final class ReplicaMemoryTest {
                         MembershipChanges.NONE);
         longWork = new LongWork(server.shared, server.ports);
         memory =
-                new ReplicaMemory(server.shared, preparer, sessions, server.ports, longWork, links);
+                new ReplicaMemory(
+                        server.shared, preparer, sessions, server.ports, longWork, links, 2_000);
         pass(0);
     }
 
@@ -319,14 +321,18 @@ final class ReplicaMemoryTest {
     }
 
     @Test
-    void aGreedyWatcherIsDisconnected() {
+    void onlyAWatcherOfMissingPathsIsDisconnected() {
         Watches watches = server.shared.watches();
-        for (int i = 0; i < 20; i++) {
-            watches.addData("/" + "n".repeat(100_000) + i, server.handle, WatchMode.STANDARD);
-        }
+        List<String> paths =
+                IntStream.range(0, 20).mapToObj(i -> "/" + "n".repeat(100_000) + i).toList();
+        paths.forEach(path -> watches.addData(path, server.handle, WatchMode.STANDARD));
         server.account(MemoryKind.CONNECTIONS).set(HUGE);
         pass(100);
         assertThat(used(MemoryKind.WATCHES)).isEqualTo(watches.heapBytes());
+        assertThat(server.told).containsExactly("full");
+
+        paths.forEach(watches::setMissing);
+        pass(100);
         assertThat(server.told).contains("disconnected for WATCHER");
     }
 

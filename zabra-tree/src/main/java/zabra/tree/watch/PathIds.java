@@ -1,11 +1,15 @@
 package zabra.tree.watch;
 
+import java.util.BitSet;
 import zabra.protocol.HeapBytes;
 
 /** Ids of watched paths. */
 final class PathIds extends Ids<String> {
     /** The places of an id in the arrays of ids and relations. */
     private static final int ID_BYTES = 36;
+
+    /** The ids of the paths that do not exist. */
+    private final BitSet missing = new BitSet();
 
     private long heapBytes;
 
@@ -44,6 +48,14 @@ final class PathIds extends Ids<String> {
     @Override
     void counted(String path, int change) {
         heapBytes += change * heapBytes(path);
+    }
+
+    boolean isMissing(int id) {
+        return missing.get(id);
+    }
+
+    void setMissing(int id, boolean is) {
+        missing.set(id, is);
     }
 
     /** The heap that all paths take. */

@@ -12,7 +12,7 @@ public final class WatchBatch {
     /** A batch registers its watches when they take this much heap. */
     public static final int BYTES_MAX = 8 << 10;
 
-    record Watch(String path, Watcher watcher, boolean children) {}
+    record Watch(String path, Watcher watcher, boolean children, boolean missing) {}
 
     private final Watches watches;
     private final List<Watch> collected = new ArrayList<>();
@@ -22,10 +22,13 @@ public final class WatchBatch {
         this.watches = watches;
     }
 
-    public void add(String path, Watcher watcher, boolean children) {
+    /**
+     * @param missing whether the path does not exist
+     */
+    public void add(String path, Watcher watcher, boolean children, boolean missing) {
         // The string keeps its hash, so other threads do not wait for this work.
         int _ = path.hashCode();
-        collected.add(new Watch(path, watcher, children));
+        collected.add(new Watch(path, watcher, children, missing));
         heapBytes += Watches.heapBytes(path);
         if (heapBytes >= BYTES_MAX) {
             register();

@@ -94,11 +94,14 @@ public final class WatchReplay {
         data.forEach(this::data);
         exist.forEach(this::exist);
         child.forEach(this::child);
-        for (String path : persistent) {
-            watches.addPersistent(path, watcher, WatchMode.PERSISTENT);
-        }
-        for (String path : persistentRecursive) {
-            watches.addPersistent(path, watcher, WatchMode.PERSISTENT_RECURSIVE);
+        persistent.forEach(path -> persistent(path, WatchMode.PERSISTENT));
+        persistentRecursive.forEach(path -> persistent(path, WatchMode.PERSISTENT_RECURSIVE));
+    }
+
+    private void persistent(String path, WatchMode mode) {
+        watches.addPersistent(path, watcher, mode);
+        if (!znodes.find(path)) {
+            watches.setMissing(path);
         }
     }
 
@@ -117,6 +120,7 @@ public final class WatchReplay {
             tell(EventType.NODE_CREATED, path);
         } else {
             watches.addData(path, watcher, WatchMode.STANDARD);
+            watches.setMissing(path);
         }
     }
 

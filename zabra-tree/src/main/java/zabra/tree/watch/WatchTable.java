@@ -58,7 +58,7 @@ final class WatchTable {
         if (in(mode).add(path, watcher)) {
             paths.retain(path);
             watchers.retain(watcher);
-            watchers.weigh(watcher, paths.get(path), 1);
+            watchers.weigh(watcher, paths.get(path), paths.isMissing(path), 1);
         }
         if (!known) {
             count++;
@@ -83,9 +83,23 @@ final class WatchTable {
             count--;
             watchers.get(watcher).watchCounted(paths.get(path), -1);
         }
-        watchers.weigh(watcher, paths.get(path), -1);
+        watchers.weigh(watcher, paths.get(path), paths.isMissing(path), -1);
         paths.release(path);
+        if (paths.uses(path) == 0) {
+            paths.setMissing(path, false);
+        }
         watchers.release(watcher);
+    }
+
+    /** The path has ceased (+1) or begun (-1) to exist. */
+    void weighMissing(int path, int change) {
+        for (Relation relation : modes) {
+            if (relation.size() != 0) {
+                for (int watcher : relation.watchersOf(path)) {
+                    watchers.weighMissing(watcher, paths.get(path), change);
+                }
+            }
+        }
     }
 
     /** The path's standard watches were fired: they are spent. */

@@ -21,4 +21,12 @@ public interface Watcher {
 
     /** It has one watch more (+1) or fewer (-1) on that path. Any thread that changes watches. */
     default void watchCounted(String path, int change) {}
+
+    /** Its watches have reached a greater {@link Watches#weight} than {@link #peakWeight}. */
+    default void setPeakWeight(long bytes) {}
+
+    /** The last value of {@link #setPeakWeight}. Both run under the lock of {@link Watches}. */
+    default long peakWeight() {
+        return 0;
+    }
 }

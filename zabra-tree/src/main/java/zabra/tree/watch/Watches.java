@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.IntToLongFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -115,10 +116,9 @@ public final class Watches implements TreeListener {
         synchronized (lock) {
             for (WatchBatch.Watch watch : batch) {
                 WatchTable table = watch.children() ? child : data;
-                table.add(
-                        paths.intern(watch.path()),
-                        watchers.intern(watch.watcher()),
-                        WatchMode.STANDARD);
+                int id = paths.intern(watch.path());
+                setMissing(id, watch.missing());
+                table.add(id, watchers.intern(watch.watcher()), WatchMode.STANDARD);
             }
             measure();
         }
@@ -138,6 +138,21 @@ public final class Watches implements TreeListener {
             if (mode == WatchMode.PERSISTENT) {
                 addChild(key, watcher, mode);
             }
+        }
+    }
+
+    /** Says that a watched path does not exist. The next create of that path takes this back. */
+    public void setMissing(String path) {
+        synchronized (lock) {
+            setMissing(paths.find(path), true);
+        }
+    }
+
+    private void setMissing(int id, boolean missing) {
+        if (id >= 0 && paths.isMissing(id) != missing) {
+            paths.setMissing(id, missing);
+            data.weighMissing(id, missing ? 1 : -1);
+            child.weighMissing(id, missing ? 1 : -1);
         }
     }
 
@@ -219,6 +234,8 @@ public final class Watches implements TreeListener {
             for (int work = 0; work < SLICE && paths.count() < paths.end(); work++) {
                 int moved = paths.dropLast();
                 if (moved >= 0) {
+                    paths.setMissing(moved, paths.isMissing(paths.end()));
+                    paths.setMissing(paths.end(), false);
                     data.movePath(paths.end(), moved);
                     child.movePath(paths.end(), moved);
                     work += paths.uses(moved);
@@ -261,20 +278,36 @@ public final class Watches implements TreeListener {
         return PathIds.heapBytes(path);
     }
 
-    /** About the heap that the watches of one connection take, as if it shared no path. */
-    public long heapBytes(Watcher watcher) {
+    /** What one watch on this path adds to the {@link WatcherWeight} of its connection. */
+    public static long weight(String path) {
+        return WatcherIds.weightOf(path);
+    }
+
+    public WatcherWeight weight(Watcher watcher) {
         synchronized (lock) {
             int id = watchers.find(watcher);
-            return id < 0 ? 0 : watchers.weight(id);
+            return id < 0
+                    ? new WatcherWeight(0, 0, watcher.peakWeight())
+                    : new WatcherWeight(
+                            watchers.weight(id), watchers.missingWeight(id), watcher.peakWeight());
         }
     }
 
     /** The connection whose watches take most; null if nobody watches. */
     public Watcher largest() {
+        return largest(watchers::weight);
+    }
+
+    /** The same for the watches on paths that do not exist. */
+    public Watcher mostMissing() {
+        return largest(watchers::missingWeight);
+    }
+
+    private Watcher largest(IntToLongFunction weight) {
         synchronized (lock) {
             int largest = 0;
             for (int id = 1; id < watchers.end(); id++) {
-                if (watchers.weight(id) > watchers.weight(largest)) {
+                if (weight.applyAsLong(id) > weight.applyAsLong(largest)) {
                     largest = id;
                 }
             }
@@ -477,7 +510,11 @@ public final class Watches implements TreeListener {
         if (isIdle()) {
             return;
         }
-        fireData(EventType.NODE_CREATED, path, acl, zxid);
+        synchronized (lock) {
+            setMissing(paths.find(path), false);
+            aim(data, path, true);
+        }
+        tell(EventType.NODE_CREATED, path, acl, zxid);
         fireChildrenChanged(parent, parentAcl, zxid);
     }
 
@@ -490,6 +527,7 @@ public final class Watches implements TreeListener {
         synchronized (lock) {
             aim(data, path, true);
             aim(child, path, false);
+            setMissing(paths.find(path), true);
         }
         tell(EventType.NODE_DELETED, path, lastAcl, zxid);
         fireChildrenChanged(parent, parentAcl, zxid);
@@ -497,21 +535,18 @@ public final class Watches implements TreeListener {
 
     @Override
     public void dataChanged(String path, List<Acl> acl, long zxid) {
-        if (!isIdle()) {
-            fireData(EventType.NODE_DATA_CHANGED, path, acl, zxid);
+        if (isIdle()) {
+            return;
         }
+        synchronized (lock) {
+            aim(data, path, true);
+        }
+        tell(EventType.NODE_DATA_CHANGED, path, acl, zxid);
     }
 
     /** Read without a lock: while a thread fires watches, no other can register any. */
     private boolean isIdle() {
         return watchers.count() == 0;
-    }
-
-    private void fireData(EventType type, String path, List<Acl> acl, long zxid) {
-        synchronized (lock) {
-            aim(data, path, true);
-        }
-        tell(type, path, acl, zxid);
     }
 
     private void fireChildrenChanged(String parent, List<Acl> parentAcl, long zxid) {

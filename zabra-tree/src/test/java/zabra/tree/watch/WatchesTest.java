@@ -70,6 +70,53 @@ class WatchesTest {
     }
 
     @Test
+    void theWeightOfMissingPathsFollowsCreatesAndDeletes() {
+        watches.addData("/x", a, WatchMode.STANDARD);
+        watches.addPersistent("/x", b, WatchMode.PERSISTENT);
+        assertThat(watches.weight(a).missingBytes()).isZero();
+
+        delete("/x", "/", 1);
+        assertThat(watches.weight(a).missingBytes()).isZero();
+        assertThat(watches.weight(b).missingBytes()).isEqualTo(2 * Watches.weight("/x"));
+        assertThat(watches.mostMissing()).isSameAs(b);
+
+        watches.addData("/x", a, WatchMode.STANDARD);
+        watches.setMissing("/x");
+        assertThat(watches.weight(a).missingBytes()).isEqualTo(Watches.weight("/x"));
+
+        create("/x", "/", 2);
+        assertThat(watches.weight(a).missingBytes()).isZero();
+        assertThat(watches.weight(b).missingBytes()).isZero();
+    }
+
+    @Test
+    void aPathThatTakesTheIdOfAMissingPathExists() {
+        watches.addData("/missing", a, WatchMode.STANDARD);
+        watches.setMissing("/missing");
+        removeAll(a);
+        watches.addData("/x", b, WatchMode.STANDARD);
+        assertThat(watches.weight(b).missingBytes()).isZero();
+    }
+
+    @Test
+    void aShrinkKeepsWhichPathsAreMissing() {
+        for (int i = 0; i < 20_000; i++) {
+            watches.addData("/x" + i, a, WatchMode.STANDARD);
+        }
+        watches.addData("/missing", b, WatchMode.STANDARD);
+        watches.setMissing("/missing");
+        watches.addData("/there", b, WatchMode.STANDARD);
+        removeAll(a);
+        while (watches.shrink()) {
+            assertThat(watches.weight(b).missingBytes()).isEqualTo(Watches.weight("/missing"));
+        }
+        create("/missing", "/", 1);
+        set("/there", 2);
+        watches.addData("/other", b, WatchMode.STANDARD);
+        assertThat(watches.weight(b).missingBytes()).isZero();
+    }
+
+    @Test
     void aChildOfTheRootTellsTheRoot() {
         watches.addChild("/", a, WatchMode.STANDARD);
         create("/x", "/", 1);

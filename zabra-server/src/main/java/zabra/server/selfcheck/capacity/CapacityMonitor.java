@@ -90,7 +90,7 @@ public final class CapacityMonitor implements AutoCloseable {
         znodes = measured;
         all.addAll(measured);
         // Leaked watches do not count, because their client is disconnected before creates fail.
-        long stored = new WatchLimit(peer.watches(), budget).storedBytesWithoutGreedy();
+        long stored = new WatchLimit(peer.watches(), budget).storedBytesWithoutLeak();
         all.add(TreeCapacity.memory(stored, budget.limits().storedBytesMax()));
         all.addAll(sessions.measure(requestBytesMax));
         Instant now = Instant.ofEpochMilli(clock.wallMillis());

@@ -60,8 +60,9 @@ public final class LimitLog {
                             + " Set fewer, or "
                             + MORE_MEMORY;
             case WATCHER ->
-                    "Closing the connection of {}: its watches do not fit into the memory budget."
-                            + " Set fewer, or "
+                    "Closing the connection of {}: it watches too many paths that do not exist, or"
+                            + " the watches that it restores do not fit into the memory budget. Its"
+                            + " session expires unless a server has room for them. Set fewer, or "
                             + MORE_MEMORY;
             case IDENTITIES ->
                     "Refusing an authentication of {}: its identities exceed memory.identityBytes,"
@@ -97,10 +98,11 @@ public final class LimitLog {
         if (full) {
             fullLine.write(more ->
                     LOG.warn(
-                            "The heap is nearly full: znodes, sessions, watches and connections"
-                                + " take {} of the {} that the memory budget has for them. While"
-                                + " this server leads or stands alone, it refuses creates and"
-                                + " larger data (SystemError). Delete data, or {}{}",
+                            "The heap is nearly full: znodes, sessions, connections and the watches"
+                                + " of this or another server take {} of the {} that the memory"
+                                + " budget has for them. While this server leads or stands alone,"
+                                + " it refuses creates and larger data (SystemError). Delete data,"
+                                + " or {}{}",
                             Sizes.text(bytes),
                             Sizes.text(bytesMax),
                             MORE_MEMORY,
