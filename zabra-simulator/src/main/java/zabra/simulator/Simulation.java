@@ -75,7 +75,11 @@ public final class Simulation {
     /** Null unless the options ask for it. */
     private SimulatedCanary canary;
 
-    private long acknowledgedToOperator;
+    /** Null unless the seed has greedy clients instead of faults. */
+    private final Greed greed;
+
+    /** Replies to the clients of the operator, or of {@link #greed}. */
+    private long answeredToOthers;
 
     /** Null for a single server, and without the fast failover. */
     private final RecoveryTimes recoveryTimes;
@@ -90,7 +94,9 @@ public final class Simulation {
         Dice shape = dice.named("shape");
         World world = new World(time, trace, dice, network(dice.named("network"), shape));
         MachineOptions drawn = options.tampering().options(MachineOptions.draw(shape));
-        MachineOptions wanted = options.usesLibrary() ? drawn.withEphemerals() : drawn;
+        boolean greedy = Greed.isChosen(options);
+        MachineOptions usual = options.usesLibrary() ? drawn.withEphemerals() : drawn;
+        MachineOptions wanted = greedy ? drawn.forGreed() : usual;
         int servers = options.servers() == 0 ? shape.pick(SIZES) : options.servers();
         Membership membership = servers == 1 ? null : Ensembles.draw(servers, shape);
         if (membership != null) {
@@ -99,7 +105,7 @@ public final class Simulation {
         changes =
                 membership != null
                         && shape.oneIn(4)
-                        && !options.damagesFiles()
+                        && !(greedy || options.damagesFiles())
                         && !(options.hasOperator() || options.runsCanary());
         int spare = changes ? shape.between(1, 3) : 0;
         List<Integer> sids = IntStream.rangeClosed(1, servers + spare).boxed().toList();
@@ -107,7 +113,7 @@ public final class Simulation {
         List<Member> candidates =
                 changes ? sids.stream().map(Ensembles::candidate).toList() : List.of();
         // In some seeds, this server has no fast failover, and may join like ZooKeeper.
-        int slow = dice.named("older").between(1, 8 * servers);
+        int slow = greedy ? Integer.MAX_VALUE : dice.named("older").between(1, 8 * servers);
         boolean fast = servers > 1 && wanted.failoverMillis() > 0 && slow > names.size();
         machineOptions = wanted.withTiming(fast);
         checks = checks(dice, membership, names, fast);
@@ -127,7 +133,10 @@ public final class Simulation {
                         ? new Pauses(world, checks, machines, machineOptions)
                         : null;
         harmless = harmless(world, machineOptions, fast);
-        addClients(world, shape, names, candidates, machineOptions.tickMillis());
+        greed = greedy ? new Greed(world, checks, machines, machineOptions, this::runFor) : null;
+        if (greed == null) {
+            addClients(world, shape, names, candidates, machineOptions.tickMillis());
+        }
         applications = options.runsRecipes() ? applications(world, names, machineOptions) : null;
         operator = options.hasOperator() ? operator(world) : null;
         if (operator == null && canary == null) {
@@ -276,7 +285,7 @@ public final class Simulation {
                 time.nowMillis(),
                 checks.history().size(),
                 clients.stream().mapToLong(SimulatedClient::answered).sum()
-                        + acknowledgedToOperator
+                        + answeredToOthers
                         + (canary == null ? 0 : canary.answered())
                         + (applications == null ? 0 : applications.completed()),
                 machines.stream().mapToLong(Machine::starts).sum(),
@@ -286,10 +295,15 @@ public final class Simulation {
 
     private void live() {
         if (operator != null) {
-            acknowledgedToOperator = operator.run();
+            answeredToOthers = operator.run();
             return;
         }
         machines.forEach(Machine::start);
+        if (greed != null) {
+            answeredToOthers = greed.run(options.faultyMillis());
+            settle("not after the greedy clients have gone");
+            return;
+        }
         clients.forEach(client -> client.start(machineOptions.tuning().volumes().valueBytesMax()));
         if (pauses == null) {
             nemesis.start();

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import zabra.bench.canary.Guarantee;
 import zabra.peer.ensemble.RareBranch;
 import zabra.simulator.check.RuleCounts;
+import zabra.simulator.client.InnocentClient;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.Tampering;
 
@@ -62,6 +63,15 @@ class SimulationTest {
     @ValueSource(longs = {1_312_816, 1_314_040, 1_316_932, 1_317_428})
     void aSessionMayLiveLongerWhileRequestsWait(long seed) {
         hold(seed, 1, options -> options);
+    }
+
+    /** In these seeds, greedy clients fill the memory beside a cache. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(longs = {60, 95, 134, 251, 298, 349})
+    void anInnocentClientIsServedBesideGreedyOnes(long seed) {
+        hold(seed, 1, options -> options);
+        assertThat(counts.byRule()).containsKey(InnocentClient.RULE);
     }
 
     @Tag("slow")

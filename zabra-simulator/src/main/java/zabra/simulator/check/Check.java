@@ -1,6 +1,7 @@
 package zabra.simulator.check;
 
 import java.util.NavigableMap;
+import zabra.peer.limits.Limit;
 import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
@@ -86,8 +87,8 @@ public interface Check {
     /** A server has these options from now on. */
     default void configured(ReplicaOptions options) {}
 
-    /** A leader has no room for a write that a learner has forwarded, and refuses it. */
-    default void forwardedRefused() {}
+    /** A server refuses a request, or closes a connection, for lack of memory. */
+    default void limitReached(Limit limit) {}
 
     /** The tree of a server has reached its memory limit. */
     default void treeFull() {}

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.limits.Limit;
 import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.JuteReader;
 import zabra.protocol.ReplyHeader;
@@ -27,6 +28,7 @@ public final class Checks {
     private final RuleCounts counts = new RuleCounts();
     private final boolean ensemble;
     private boolean loginRequired;
+    private boolean lackedRoomForWatches;
     private final History history;
     private final LastCopyStays lastCopy = new LastCopyStays(counts);
     private final CopiesAreNeeded copies = new CopiesAreNeeded(counts);
@@ -407,8 +409,9 @@ public final class Checks {
                 && logged.txn().equals(new Txn.Failed(write.error()));
     }
 
-    public void forwardedRefused() {
-        all.forEach(Check::forwardedRefused);
+    public void limitReached(Limit limit) {
+        lackedRoomForWatches |= limit == Limit.WATCHER;
+        all.forEach(check -> check.limitReached(limit));
     }
 
     public void digestDiffers(String server, long zxid, long expected, long actual) {
@@ -432,8 +435,9 @@ public final class Checks {
     // ---- clients
 
     public void connecting(Connection connection) {
-        if (loginRequired) {
-            connection.requireLogin();
+        Session session = connection.session();
+        if (loginRequired || (lackedRoomForWatches && session != null && session.lostRestore())) {
+            connection.setMovesLater();
         }
         all.forEach(check -> check.connecting(connection));
     }

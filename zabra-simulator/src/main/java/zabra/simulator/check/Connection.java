@@ -15,7 +15,7 @@ public final class Connection {
     private List<Id> identities = List.of(Permissions.ADDRESS);
     private int grantedMillis;
     private boolean keeperForm;
-    private boolean loginRequired;
+    private boolean movesLater;
     private boolean hadReply;
     private boolean slow;
     private boolean asksToClose;
@@ -145,13 +145,13 @@ public final class Connection {
         return (session == null ? "a new session" : session) + " at " + server;
     }
 
-    /** Its server requires a login. */
-    void requireLogin() {
-        loginRequired = true;
+    /** Its server may wait for a login, or for restored watches, before the session moves. */
+    void setMovesLater() {
+        movesLater = true;
     }
 
     /** Whether the ConnectResponse only says that the session is alive, and has not moved it. */
     boolean isAnsweredBeforeLogin() {
-        return loginRequired && !isFirst();
+        return movesLater && !isFirst();
     }
 }

@@ -130,6 +130,9 @@ public final class Operation {
 
     public void lost() {
         outcome = Outcome.UNKNOWN;
+        if (request.watches != null) {
+            session().setLostRestore();
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package zabra.simulator.check;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import zabra.peer.limits.Limit;
 import zabra.peer.replica.ReplicaOptions;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
@@ -44,6 +45,9 @@ final class RepliesMatchRequests implements Check {
      * leader.
      */
     private int forwardedRefused;
+
+    /** Each allows one SystemError for a read that sets a watch. */
+    private int watchesRefused;
 
     RepliesMatchRequests(
             History history, List<String> linearizable, AccessRulesHold access, RuleCounts counts) {
@@ -91,13 +95,20 @@ final class RepliesMatchRequests implements Check {
     }
 
     @Override
-    public void forwardedRefused() {
-        forwardedRefused++;
+    public void limitReached(Limit limit) {
+        forwardedRefused += limit == Limit.FORWARDED ? 1 : 0;
+        watchesRefused += limit == Limit.WATCHES ? 1 : 0;
     }
 
     @Override
     public void configured(ReplicaOptions options) {
         throttles |= options.throttledOpWaitMillis() > 0;
+    }
+
+    private boolean usesWatchRefusal() {
+        boolean left = watchesRefused > 0;
+        watchesRefused -= left ? 1 : 0;
+        return left;
     }
 
     private boolean usesRefusal() {
@@ -123,7 +134,8 @@ final class RepliesMatchRequests implements Check {
             case THROTTLEDOP -> throttles;
             case SYSTEMERROR ->
                     limitsSessions
-                            || (limitsWatches && (request.watch || request.op == OpCode.ADD_WATCH))
+                            || ((request.watch || request.op == OpCode.ADD_WATCH)
+                                    && (limitsWatches || usesWatchRefusal()))
                             || (limitsEphemerals
                                     && request.operations().stream()
                                             .anyMatch(RequestBody::isEphemeral))

@@ -13,6 +13,7 @@ public final class Session {
     private final LongSupplier clock;
     private final Predicate<Session> seemsConnected;
     private boolean readOnly;
+    private boolean lostRestore;
     private final Set<Watch> watches = new LinkedHashSet<>();
 
     /**
@@ -51,6 +52,15 @@ public final class Session {
     /** A server without a leader gave it out, or took it back, where only that server knows it. */
     public void onlyReads() {
         readOnly = true;
+    }
+
+    /** Whether a connection has ended while its client restored the watches. */
+    boolean lostRestore() {
+        return lostRestore;
+    }
+
+    void setLostRestore() {
+        lostRestore = true;
     }
 
     /** The watches that the client sets again on its next connection. */

@@ -24,6 +24,11 @@ final class Requests {
         return new JuteWriter().writeString(path);
     }
 
+    /** A few hundred such paths fill the memory of a simulated server. */
+    static String longPath(String owner, int number) {
+        return "/" + owner + "_" + number + "x".repeat(1_000);
+    }
+
     static Request empty(OpCode op) {
         return new Request(op, "/", new byte[0]);
     }

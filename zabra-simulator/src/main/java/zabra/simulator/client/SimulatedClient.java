@@ -2,6 +2,7 @@ package zabra.simulator.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import zabra.consensus.quorum.Member;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
@@ -15,6 +16,7 @@ import zabra.simulator.check.Operation;
 import zabra.simulator.check.Permissions;
 import zabra.simulator.check.Session;
 import zabra.simulator.check.Violation;
+import zabra.simulator.check.Watch;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
@@ -137,6 +139,11 @@ public final class SimulatedClient {
     /** 0 while it has no session. */
     long sessionId() {
         return session == null ? 0 : session.id();
+    }
+
+    /** The watches that it has set, and that have not fired. */
+    Set<Watch> watches() {
+        return session == null ? Set.of() : session.watches();
     }
 
     public boolean isConnected() {

@@ -52,13 +52,17 @@ public record MachineOptions(
 
     private static final long TIGHT_BUDGET_BYTES = 2 * LARGE_BYTES;
 
+    private static final long SMALL_BUDGET_BYTES = 2L << 20;
+
     /** How much memory a server has. */
     public enum Memory {
         PLENTY,
         /** Writes often wait at the leader, and replies for their sockets. Any tree fits. */
         SHORT,
         /** The same, but one large znode fits only once: its old version in a snapshot does not. */
-        TIGHT
+        TIGHT,
+        /** A real server's shares of a budget that a few greedy clients fill in seconds. */
+        SMALL
     }
 
     /**
@@ -178,6 +182,21 @@ public record MachineOptions(
         return with(clients, failoverMillis, Tuning.USUAL);
     }
 
+    /** Memory is small, and no other setting refuses, delays or disconnects a client. */
+    public MachineOptions forGreed() {
+        return new MachineOptions(
+                tickMillis,
+                new Log(new TxnLogOptions(0, 0, true), WriterLimits.REAL),
+                new Snapshotting(10 * snapshots.count, Snapshots.Compression.NONE),
+                syncMicrosMax,
+                window,
+                withEphemerals().clients,
+                ZabOptions.COUNTER_MAX,
+                Memory.SMALL,
+                failoverMillis,
+                Tuning.USUAL);
+    }
+
     private MachineOptions with(MemberOptions sessions, int failover, Tuning tuned) {
         return new MachineOptions(
                 tickMillis,
@@ -225,6 +244,14 @@ public record MachineOptions(
             case PLENTY -> PeerOptions.defaults(tickMillis).memory();
             case SHORT -> little(1L << 30);
             case TIGHT -> little(TIGHT_BUDGET_BYTES);
+            case SMALL ->
+                    new MemoryLimits(
+                            SMALL_BUDGET_BYTES,
+                            MemoryLimits.workingPartOf(SMALL_BUDGET_BYTES),
+                            SMALL_BUDGET_BYTES,
+                            MemoryLimits.IDENTITY_BYTES_DEFAULT,
+                            0,
+                            0);
         };
     }
 

@@ -291,9 +291,7 @@ final class ServerProcess {
 
         @Override
         public void limitReached(Limit limit, String remoteAddress) {
-            if (limit == Limit.FORWARDED) {
-                checks.forwardedRefused();
-            }
+            checks.limitReached(limit);
         }
 
         @Override

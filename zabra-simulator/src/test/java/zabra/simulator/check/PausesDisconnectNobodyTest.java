@@ -100,7 +100,7 @@ final class PausesDisconnectNobodyTest {
         Connection present = use("s2");
         moveTo("s2", "s1");
         assertNotExcused(present);
-        left.requireLogin();
+        left.setMovesLater();
         assertExcused(present);
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -17,7 +18,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,14 +31,17 @@ import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
+import zabra.interop.wire.Frame;
 import zabra.interop.wire.RawClient;
 import zabra.interop.wire.Request;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
+import zabra.protocol.WatcherEvent;
 
 /**
  * Greedy but legal clients against three servers with small heaps. No server ends, no election
- * happens, and a modest client of each server keeps its connection and gets its answers.
+ * happens, and an innocent client of each server keeps its connection, its lock and the watches of
+ * its cache, and gets its answers.
  *
  * <p>{@code -Dinterop.greedy.seconds} and {@code -Dinterop.greedy.seed} choose another run.
  */
@@ -43,6 +49,11 @@ import zabra.protocol.OpCode;
 final class GreedyClientsTest {
     private static final int SEED = Integer.getInteger("interop.greedy.seed", 1);
     private static final int CLIENTS = 8;
+
+    /** The watches of such a cache take more than a leak for which a server closes a connection. */
+    private static final int CACHED = 20_000;
+
+    private static final int BATCH = 500;
     private static final int PURGE_SECONDS = 60;
     private static final ServerOptions SMALL =
             ServerOptions.defaults()
@@ -85,9 +96,15 @@ final class GreedyClientsTest {
             for (Member member : ensemble.members()) {
                 RawClient client = RawClient.connect(member.port(), 30_000);
                 modest.add(client);
-                String path = "/modest" + member.id();
-                client.succeed(Request.create(path, new byte[Long.BYTES], 1));
-                steps.add(() -> modestRound(client, path));
+                String lock = "/modest" + member.id();
+                client.succeed(Request.create(lock, new byte[Long.BYTES], 1));
+                if (modest.size() == 1) {
+                    forEachCached(client, path -> Request.create(path, new byte[1], 0));
+                }
+                client.succeed(Request.ofPath(OpCode.SYNC, "/"));
+                forEachCached(client, path -> Request.read(OpCode.GET_DATA, path, true));
+                Random random = new Random(SEED + member.id());
+                steps.add(() -> modestRound(client, lock, cached(random.nextInt(CACHED))));
                 steps.add(() -> operate(member));
             }
             for (int i = 0; i < CLIENTS; i++) {
@@ -133,14 +150,38 @@ final class GreedyClientsTest {
         }
     }
 
-    private void modestRound(RawClient client, String path)
+    private static String cached(int number) {
+        return "/cached" + number;
+    }
+
+    private static void forEachCached(RawClient client, Function<String, Request> request)
+            throws IOException {
+        for (int from = 0; from < CACHED; from += BATCH) {
+            int[] xids =
+                    IntStream.range(from, from + BATCH)
+                            .map(i -> client.enqueue(request.apply(cached(i))))
+                            .toArray();
+            client.flush();
+            for (int xid : xids) {
+                assertThat(client.awaitReply(xid).err()).isZero();
+            }
+        }
+    }
+
+    private void modestRound(RawClient client, String path, String cached)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
         byte[] data = new JuteWriter().writeLong(start).toByteArray();
         client.succeed(Request.setData(path, data, -1));
         assertThat(client.succeed(Request.read(OpCode.GET_DATA, path, true)).reader().readBuffer())
                 .isEqualTo(data);
-        client.events();
+        client.succeed(Request.setData(cached, new byte[1], -1));
+        List<String> changed = new ArrayList<>();
+        for (Frame event : client.events()) {
+            changed.add(WatcherEvent.read(event.reader()).path());
+            client.succeed(Request.read(OpCode.GET_DATA, changed.getLast(), true));
+        }
+        assertThat(changed).contains(cached);
         counts.merge("modest rounds", 1L, Long::sum);
         counts.merge(
                 "slowest modest round in ms", (System.nanoTime() - start) / 1_000_000, Math::max);
