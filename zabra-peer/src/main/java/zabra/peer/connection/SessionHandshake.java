@@ -113,16 +113,15 @@ final class SessionHandshake {
      * server may answer without the session. Otherwise the connection pauses or ends.
      */
     boolean answersWithoutSession(boolean restoresWatches) {
-        boolean late = context.clock.monotonicMillis() - returnedMillis > timeoutMillis / 4;
         // Clients send all their watches before any other request.
-        awaitsWatches &= restoresWatches && !late;
+        awaitsWatches &= restoresWatches;
         if (mayResume()) {
             loginAnswered();
             return false;
         }
         // A client trusts its session for two thirds of the timeout after a reply. Only the
         // ConnectRequest has extended this session, so the client must send another one.
-        if (late) {
+        if (awaitsLogin() && context.clock.monotonicMillis() - returnedMillis > timeoutMillis / 4) {
             connection.close(CloseReason.LAST_REPLY);
             return false;
         }
