@@ -91,8 +91,8 @@ public final class Comparison {
             }
             case Step.Stage(long sid, String volume) -> {
                 if (servesInBoth(sid)
-                        && !zabra.writes(sid).isEmpty()
-                        && !zooKeeper.writes(sid).isEmpty()) {
+                        && mayStage(zabra.writes(sid))
+                        && mayStage(zooKeeper.writes(sid))) {
                     zabra.stage(sid, volume);
                     zooKeeper.stage(sid, volume);
                 }
@@ -110,6 +110,11 @@ public final class Comparison {
             case Step.AwaitImok(long sid) -> awaitImok(sid);
             case Step.Compare() -> compare();
         }
+    }
+
+    /** The referee knows a restored copy by its write, so the original must lack that write. */
+    private static boolean mayStage(Set<String> writes) {
+        return !writes.isEmpty() && !writes.contains(Step.Stage.WRITE);
     }
 
     /** The server that starts faster must not use that lead to join its ensemble. */
