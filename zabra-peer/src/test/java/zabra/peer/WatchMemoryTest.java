@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
@@ -103,6 +104,43 @@ final class WatchMemoryTest {
         assertThat(watcher.transport.aborted).isTrue();
         assertThat(harness.limits).containsExactly(Limit.EVENTS);
         assertThat(writer.frames()).hasSize(1);
+    }
+
+    @Test
+    void aWatcherThatReadsGetsAllEventsBesideOneThatDoesNot() {
+        PeerHarness.Client reading = watcher(1);
+        reading.readAll();
+        PeerHarness.Client stalled = watcher(1);
+        int writes = writeUntilEventsFillTheBudget();
+        harness.pass(ReplicaMemory.EVENTS_WAIT_MILLIS);
+        harness.pass(2);
+        assertThat(stalled.transport.aborted).isTrue();
+        assertThat(reading.transport.aborted).isFalse();
+        assertThat(paths(reading).stream().filter(LONG::equals).count()).isEqualTo(writes);
+    }
+
+    @Test
+    void aTrialHoldsTheEventOfAModestClientBesideAFlood() {
+        writer.logInAsSuper();
+        writer.create(1, StoredAccess.PATH, StoredAccess.NONE.trying("protect /", 10_000).text());
+        harness.pass(2);
+        assertThat(writer.errors()).containsOnly(ErrorCode.OK);
+        PeerHarness.Client flood = harness.connect();
+        PeerHarness.Client modest = harness.connect();
+        // The socket of the flood is not closed yet when the other event comes.
+        for (int i = 0; i < 100 && !flood.transport.aborted; i++) {
+            restoreWatchOfADeletedZnode(flood, LONG + i);
+        }
+        restoreWatchOfADeletedZnode(modest, "/gone");
+        assertThat(harness.limits).containsExactly(Limit.HELD_EVENTS);
+        harness.pass(11_000);
+        assertThat(modest.xids()).containsExactly(-8, -1);
+    }
+
+    private void restoreWatchOfADeletedZnode(PeerHarness.Client client, String path) {
+        var watches = new SetWatches(0, List.of(path), List.of(), List.of(), List.of(), List.of());
+        client.request(-8, OpCode.SET_WATCHES, out -> watches.write(out, OpCode.SET_WATCHES));
+        harness.pass(2);
     }
 
     @Test

@@ -26,9 +26,15 @@ public final class EventGate {
         }
     }
 
+    /** The events that one connection has missed. */
+    private static final class Held {
+        final Set<Event> events = new LinkedHashSet<>();
+        long bytes;
+    }
+
     private final AccessControl access;
     private final long bytesMax;
-    private final Map<ClientHandle, Set<Event>> held = new LinkedHashMap<>();
+    private final Map<ClientHandle, Held> held = new LinkedHashMap<>();
     private long bytes;
 
     public EventGate(AccessControl access, long budgetBytes) {
@@ -52,23 +58,28 @@ public final class EventGate {
     }
 
     private synchronized void hold(ClientHandle client, Event event) {
-        Set<Event> events = held.get(client);
-        if (bytes >= bytesMax || (events != null && events.size() >= CLIENT_EVENTS_MAX)) {
+        Held own = held.getOrDefault(client, new Held());
+        // A repeated event moves to the end, so that the last event of a path tells its state.
+        long more = own.events.remove(event) ? 0 : event.heapBytes();
+        // A connection leaves an eighth of its room, so that its flood disconnects no other.
+        long ownBytesMax = (bytesMax - (bytes - own.bytes)) / 8 * 7;
+        if (own.events.size() >= CLIENT_EVENTS_MAX
+                || (more > 0 && own.bytes + more > ownBytesMax)) {
             // The client learns that it may have missed events.
             client.disconnect(Limit.HELD_EVENTS);
             return;
         }
-        events = held.computeIfAbsent(client, _ -> new LinkedHashSet<>());
-        // A repeated event moves to the end, so that the last event of a path tells its state.
-        bytes += events.remove(event) ? 0 : event.heapBytes();
-        events.add(event);
+        held.put(client, own);
+        own.events.add(event);
+        own.bytes += more;
+        bytes += more;
     }
 
     /** The connection is closed, and has no watches any more. */
     public synchronized void remove(ClientHandle client) {
-        Set<Event> events = held.remove(client);
-        if (events != null) {
-            bytes -= events.stream().mapToLong(Event::heapBytes).sum();
+        Held own = held.remove(client);
+        if (own != null) {
+            bytes -= own.bytes;
         }
     }
 
@@ -77,8 +88,8 @@ public final class EventGate {
      * thread, under the write side of the tree lock.
      */
     public synchronized void release(long zxid) {
-        held.forEach((client, events) -> {
-            for (Event event : events) {
+        held.forEach((client, own) -> {
+            for (Event event : own.events) {
                 if (!client.isGone()
                         && client.access(access, client.identities())
                                 .allows(event.path, Need.WATCH)) {
