@@ -1,15 +1,22 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -190,6 +197,39 @@ final class LocalAccessTest {
         assertThat(run(1, "limit remove zoo.cfg --local data").err())
                 .contains("no limit named", "zabra limit remove NAME " + file);
         assertThat(run(1, "limit remove other --local data").err()).doesNotContain("NAME");
+    }
+
+    @Test
+    void worksWhileTheClientPortIsFull() throws Exception {
+        start("maxCnxns=1", "nio.sessionlessCnxnTimeout=600000");
+        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), server.clientPort());
+                Socket refused = new Socket()) {
+            assertThatExceptionOfType(SocketException.class)
+                    .isThrownBy(() -> {
+                        refused.connect(
+                                new InetSocketAddress(
+                                        InetAddress.getLoopbackAddress(), server.clientPort()));
+                        refused.getInputStream().read();
+                    });
+            run(0, "shell --local zoo.cfg create /a text");
+        }
+    }
+
+    @Test
+    void aFullSocketLeavesTheClientPortOpen() throws Exception {
+        start("maxCnxns=10");
+        List<SocketChannel> idle = new ArrayList<>();
+        try {
+            for (int i = 0; i <= 64; i++) {
+                idle.add(SocketChannel.open(UnixDomainSocketAddress.of(places.getFirst())));
+            }
+            assertThat(idle.getLast().read(ByteBuffer.allocate(1))).isEqualTo(-1);
+            run(0, "shell --server localhost:" + server.clientPort() + " create /a text");
+        } finally {
+            for (SocketChannel each : idle) {
+                each.close();
+            }
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import zabra.peer.ConnectionThrottle.Options;
+import zabra.protocol.ErrorCode;
 
 final class ConnectionThrottleTest {
     private static ConnectionThrottle throttle(Options options) {
@@ -63,5 +64,26 @@ final class ConnectionThrottleTest {
             throttle.admit(false, 1_000_001 + i);
         }
         assertThat(throttle.dropProbability()).isZero();
+    }
+
+    @Test
+    void aConnectedClientIsServedWhileNewOnesAreRefused() {
+        PeerOptions usual = PeerOptions.defaults(2000);
+        PeerHarness server =
+                new PeerHarness(
+                        new PeerOptions(
+                                usual.replica(),
+                                usual.requests(),
+                                usual.admission(),
+                                tokens(1, false),
+                                usual.memory(),
+                                usual.extensions()));
+        PeerHarness.Client connected = server.connect();
+        PeerHarness.Client late = server.new Client();
+        late.connect(0, new byte[16]);
+        connected.create(1, "/a", "");
+        server.sync();
+        assertThat(late.transport.aborted).isTrue();
+        assertThat(connected.errors()).containsExactly(ErrorCode.OK);
     }
 }

@@ -22,6 +22,7 @@ import zabra.protocol.OpCode;
 final class ConnectionWaitsTest {
     private final PeerHarness server = new PeerHarness(withFewInFlight());
     private final Client client = server.connect();
+    private final Client neighbour = server.connect();
     private final List<Consumer<AdminRequests.Answer>> reports = new ArrayList<>();
 
     /** 8 requests of one connection, and 10 of all. */
@@ -38,6 +39,11 @@ final class ConnectionWaitsTest {
 
     private static void assertWaits(Client client, WaitReason... reasons) {
         assertThat(client.connection.waitReasons()).containsExactly(reasons);
+    }
+
+    private void assertThatTheNeighbourReads() {
+        neighbour.request(1, OpCode.EXISTS, out -> out.writeString("/").writeBoolean(false));
+        assertThat(neighbour.errors()).containsExactly(ErrorCode.OK);
     }
 
     private void makeAdministrator() {
@@ -74,6 +80,7 @@ final class ConnectionWaitsTest {
         modest.getData(1, "/", false);
         client.send(flood.toByteArray());
         assertWaits(client, WaitReason.TURN);
+        assertThat(modest.xids()).containsExactly(1);
         server.run();
         assertWaits(client);
     }
@@ -114,6 +121,7 @@ final class ConnectionWaitsTest {
         long first = server.journal.last();
         write(client, 7);
         assertWaits(client, WaitReason.REQUESTS_IN_FLIGHT);
+        assertThatTheNeighbourReads();
         server.peer.replica().durable(first);
         server.run();
         assertThat(client.connection.flow().inFlight()).isEqualTo(7);
@@ -128,6 +136,7 @@ final class ConnectionWaitsTest {
         write(other, 7);
         write(client, 3);
         assertWaits(client, WaitReason.BUSY_SERVER);
+        assertThatTheNeighbourReads();
         assertWaits(other);
         server.sync();
         assertWaits(client);
@@ -139,6 +148,7 @@ final class ConnectionWaitsTest {
         requests.add(requests.max());
         client.setData(1, "/", "x".repeat(500_000));
         assertWaits(client, WaitReason.MEMORY);
+        assertThatTheNeighbourReads();
         requests.add(-requests.max());
         requests.grantWaiting();
         server.sync();
@@ -152,6 +162,7 @@ final class ConnectionWaitsTest {
         client.transport.full = true;
         client.getData(2, "/", false);
         assertWaits(client, WaitReason.UNREAD_OUTPUT);
+        assertThatTheNeighbourReads();
         client.readAll();
         assertWaits(client);
     }

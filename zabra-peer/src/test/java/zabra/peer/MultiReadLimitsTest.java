@@ -46,6 +46,10 @@ final class MultiReadLimitsTest {
                                 + MultiHeader.LENGTH;
         assertThat(List.of(frames.get(1).remaining(), frames.get(3).remaining()))
                 .containsOnly(length);
+        PeerHarness.Client neighbour = harness.connect();
+        neighbour.getData(1, "/b", false);
+        harness.run();
+        assertThat(neighbour.errors()).containsExactly(ErrorCode.OK);
         return ErrorCode.of(error);
     }
 

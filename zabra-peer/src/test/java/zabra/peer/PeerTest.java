@@ -280,6 +280,30 @@ final class PeerTest {
         assertThat(client.transport.reading).isTrue();
     }
 
+    @Test
+    void takesASmallWriteWhileLargeOnesAreRefused() {
+        PeerOptions usual = PeerOptions.defaults(2000);
+        PeerHarness limited =
+                new PeerHarness(
+                        new PeerOptions(
+                                usual.replica(),
+                                new RequestLimits(0xfffff, 1_000, 100_000, 100, Set.of()),
+                                usual.admission().withLargeRequestMaxBytes(1_000),
+                                usual.throttle(),
+                                usual.memory(),
+                                usual.extensions()));
+        PeerHarness.Client first = limited.connect();
+        PeerHarness.Client second = limited.connect();
+        PeerHarness.Client small = limited.connect();
+        first.create(1, "/first", "x".repeat(950));
+        second.create(1, "/second", "x".repeat(950));
+        small.create(1, "/small", "x");
+        limited.sync();
+        assertThat(second.transport.aborted).isTrue();
+        assertThat(first.errors()).containsExactly(ErrorCode.OK);
+        assertThat(small.errors()).containsExactly(ErrorCode.OK);
+    }
+
     private static PeerOptions withOutstanding(int perConnection) {
         PeerOptions d = PeerOptions.defaults(2000);
         return new PeerOptions(

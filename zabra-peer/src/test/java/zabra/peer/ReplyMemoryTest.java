@@ -12,6 +12,7 @@ import zabra.peer.connection.SlowClients;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
@@ -171,5 +172,22 @@ final class ReplyMemoryTest {
         ReplyHeader.read(reply);
         assertThat(Set.copyOf(reply.readStrings())).isEqualTo(Set.copyOf(names));
         assertThat(reply.remaining()).isEqualTo(Stat.LENGTH);
+    }
+
+    @Test
+    void aListThatCannotFitIsRefusedAndALargeZnodeIsNot() {
+        writer.create(1, "/b", text());
+        for (int i = 0; i < 70; i++) {
+            writer.create(2, "/b/" + "n".repeat(100_000) + i, "");
+            harness.pass(2);
+        }
+        assertThat(writer.errors()).containsOnly(ErrorCode.OK);
+        PeerHarness.Client other = harness.connect();
+        writer.request(3, OpCode.GET_CHILDREN, out -> out.writeString("/b").writeBoolean(false));
+        other.getData(1, "/b", false);
+        harness.pass(2);
+        assertThat(writer.errors()).containsExactly(ErrorCode.SYSTEMERROR);
+        assertThat(harness.limits).containsExactly(Limit.REPLY_SIZE);
+        assertThat(data(other.frames()).getFirst()).hasSize(SIZE);
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.connection.SlowClients;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
@@ -31,6 +32,12 @@ import zabra.protocol.OpCode;
 final class WriteMemoryTest {
     private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));
     private final PeerHarness.Client writer = harness.connect();
+    private final PeerHarness.Client neighbour = harness.connect();
+
+    private void assertThatTheNeighbourReads() {
+        neighbour.getData(1, "/", true);
+        assertThat(neighbour.errors()).containsExactly(ErrorCode.OK);
+    }
 
     private ErrorCode answer() {
         harness.pass(2);
@@ -61,6 +68,28 @@ final class WriteMemoryTest {
         }
         writer.create(3, "/again", "");
         assertThat(answer()).isEqualTo(ErrorCode.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFullServerOpensSessionsAndServesAllThatDoesNotGrow(boolean byItsHeap) {
+        writer.create(1, "/old", "1");
+        if (byItsHeap) {
+            harness.pass(2);
+            harness.peer.replica().setHeapFull(true);
+        } else {
+            fill(100_000);
+        }
+        PeerHarness.Client late = harness.connect();
+        late.create(1, "/new", "");
+        late.setData(2, "/old", "2");
+        late.getData(3, "/old", true);
+        harness.pass(2);
+        assertThat(late.errors())
+                .containsExactly(ErrorCode.SYSTEMERROR, ErrorCode.OK, ErrorCode.OK);
+        late.request(4, OpCode.DELETE, out -> out.writeString("/old").writeInt(-1));
+        harness.pass(2);
+        assertThat(late.xids()).containsExactly(-1, 4);
     }
 
     @Test
@@ -105,6 +134,11 @@ final class WriteMemoryTest {
         client.setData(3, "/fits", "y".repeat(1_500_000));
         large.pass(2);
         assertThat(client.transport.aborted).isTrue();
+        assertThat(large.limits).containsExactly(Limit.REQUEST_SIZE);
+        PeerHarness.Client other = large.connect();
+        other.setData(1, "/n0", "y".repeat(900_000));
+        large.pass(2);
+        assertThat(other.errors()).containsExactly(ErrorCode.OK);
     }
 
     /** Returns the number of writes that wait. */
@@ -124,6 +158,7 @@ final class WriteMemoryTest {
     @Test
     void writesWaitWhileASnapshotKeepsTooManyOldVersions() {
         int waiting = overwriteDuringASnapshot();
+        assertThatTheNeighbourReads();
         harness.snapshotting = false;
         harness.pass(2);
         assertThat(writer.errors()).hasSize(waiting).containsOnly(ErrorCode.OK);
@@ -195,6 +230,7 @@ final class WriteMemoryTest {
         writer.create(1, "/a", "");
         harness.pass(1000);
         assertThat(writer.errors()).isEmpty();
+        assertThatTheNeighbourReads();
         harness.auditBehind = false;
         assertThat(answer()).isEqualTo(ErrorCode.OK);
         assertThat(harness.waits.get(Wait.AUDIT)).isGreaterThanOrEqualTo(1000);
@@ -234,6 +270,7 @@ final class WriteMemoryTest {
         assertThat(clients)
                 .filteredOn(client -> client.transport.reading)
                 .containsExactly(clients.getFirst());
+        assertThatTheNeighbourReads();
         // The first one never sends the rest.
         harness.pass(SlowClients.STALLED_MILLIS);
         assertThat(harness.limits).containsExactly(Limit.STALLED_SENDER);
@@ -259,19 +296,65 @@ final class WriteMemoryTest {
         writer.getData(2, "/a", false);
         harness.pass(2);
         assertThat(writer.frames()).isEmpty();
+        assertThatTheNeighbourReads();
         harness.journal.queuedBytes = 0;
         harness.pass(2);
         assertThat(writer.errors()).containsExactly(ErrorCode.OK, ErrorCode.OK);
     }
 
     @Test
+    void readsGoOnWhileTooManyProposalsWaitForTheirCommits() {
+        List<PeerHarness.Client> writers =
+                IntStream.range(0, 4).mapToObj(_ -> harness.connect()).toList();
+        int logged = harness.journal.flushed.size();
+        writers.forEach(each -> each.create(1, "/n" + each.sessionId, "x".repeat(350_000)));
+        for (int i = 0; i < 3; i++) {
+            harness.millis += 2;
+            harness.run();
+        }
+        assertThat(harness.journal.flushed.size() - logged).isLessThan(writers.size());
+        assertThat(harness.waits).containsKey(Wait.COMMIT);
+        assertThatTheNeighbourReads();
+        harness.pass(2);
+        writers.forEach(each -> assertThat(each.errors()).containsExactly(ErrorCode.OK));
+    }
+
+    private static void logIn(PeerHarness.Client client, String user) {
+        client.request(
+                -4,
+                OpCode.AUTH,
+                out -> out.writeInt(0).writeString("digest").writeString(user + ":password"));
+    }
+
+    @Test
+    void aUsualLoginSucceedsWhileIdentitiesFillTheirMemory() {
+        Account identities = harness.peer.budget().of(MemoryKind.IDENTITIES);
+        identities.add(identities.max());
+        IntStream.range(0, 10).forEach(i -> logIn(writer, "u".repeat(1000) + i));
+        assertThat(harness.limits).containsExactly(Limit.IDENTITIES);
+        logIn(neighbour, "ann");
+        assertThat(neighbour.errors()).containsExactly(ErrorCode.OK);
+    }
+
+    @Test
+    void connectedClientsAreServedWhileConnectionsFillTheirMemory() {
+        PeerHarness.Client last = harness.connect();
+        while (harness.limits.isEmpty()) {
+            assertThat(harness.used(MemoryKind.CONNECTIONS)).isLessThan(16L << 20);
+            harness.new Client().connect(0, new byte[16]);
+            harness.sync();
+        }
+        assertThat(harness.limits).containsExactly(Limit.CONNECTIONS);
+        writer.create(1, "/a", "");
+        assertThat(answer()).isEqualTo(ErrorCode.OK);
+        last.connection.onClosed();
+        assertThat(harness.connect().sessionId).isNotZero();
+    }
+
+    @Test
     void tooManyIdentitiesAreRefused() {
         for (int i = 0; i < 2500; i++) {
-            String login = "u".repeat(1000) + i + ":password";
-            writer.request(
-                    -4,
-                    OpCode.AUTH,
-                    out -> out.writeInt(0).writeString("digest").writeString(login));
+            logIn(writer, "u".repeat(1000) + i);
         }
         assertThat(writer.errors())
                 .hasSizeBetween(300, 400)

@@ -262,6 +262,44 @@ final class ZabraServerTest {
     }
 
     @Test
+    void keepsAConnectionWithASessionWhileItClosesOneWithout() throws Exception {
+        try (ZabraServer server = start("nio.sessionlessCnxnTimeout=200");
+                WireClient client = openInTime(server);
+                WireClient silent = new WireClient(server.clientPort())) {
+            assertThat(silent.readAll()).isEmpty();
+            assertThat(client.create("/a", 0)).isZero();
+        }
+    }
+
+    /** A busy machine may need several attempts to open a session within a short limit. */
+    private static WireClient openInTime(ZabraServer server) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return WireClient.open(server.clientPort());
+            } catch (IOException e) {
+                if (attempt == 50) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    @Test
+    void servesClientsAndMonitorsWhileAListOfWatchesIsTooLong() throws Exception {
+        try (ZabraServer server = start("memory.budgetBytes=" + (16 << 20));
+                WireClient client = WireClient.open(server.clientPort())) {
+            for (int i = 0; i < 30; i++) {
+                String path = "/" + "n".repeat(100_000) + i;
+                assertThat(client.call(OpCode.ADD_WATCH, out -> out.writeString(path).writeInt(1)))
+                        .isZero();
+            }
+            assertThat(ask(server, "wchc")).startsWith("There are too many watches");
+            assertThat(ask(server, "mntr")).contains("zk_watch_count\t30");
+            assertThat(client.create("/a", 0)).isZero();
+        }
+    }
+
+    @Test
     void answersWhatCameBeforeTheClientsLastWord() throws Exception {
         try (ZabraServer server = start();
                 WireClient client = WireClient.open(server.clientPort())) {

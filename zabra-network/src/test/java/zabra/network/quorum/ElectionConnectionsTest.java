@@ -332,6 +332,7 @@ class ElectionConnectionsTest {
 
     @Test
     void onlySoManyServersThatTheConfigDoesNotNameAreHeard() throws IOException {
+        ensemble.absent(3);
         Server one = ensemble.start(1);
         List<Socket> calls = new ArrayList<>();
         try {
@@ -344,6 +345,10 @@ class ElectionConnectionsTest {
                 }
             }
             assertThat(calls.getLast().getInputStream().read()).isEqualTo(-1);
+            Socket member = one.connectElection();
+            calls.add(member);
+            introduce(member, InitialMessage.Form.V1, 3, 4711);
+            assertThat(one.inbox().next()).isEqualTo(new Reachable(3, true));
             calls.getFirst().close();
             assertThat(one.inbox().next()).isEqualTo(new Reachable(71, false));
             Socket call = one.connectElection();

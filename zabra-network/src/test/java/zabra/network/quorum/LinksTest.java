@@ -174,7 +174,11 @@ class LinksTest {
     @Test
     void aLearnerThatTakesNothingIsGivenUp() throws IOException {
         Server leader = ensemble.start(2, TestEnsemble.options(10_000, 64, 4 << 20, 8 << 20));
-        try (Socket learner = leader.connectQuorum()) {
+        try (Socket learner = leader.connectQuorum();
+                Socket reading = leader.connectQuorum()) {
+            reading.getOutputStream().write(bytes(HELLO));
+            PeerLink other = leader.inbox().next(Accepted.class).link();
+            assertThat(leader.inbox().next()).isEqualTo(new Message(other, HELLO));
             learner.getOutputStream().write(bytes(HELLO));
             PeerLink link = leader.inbox().next(Accepted.class).link();
             assertThat(leader.inbox().next()).isEqualTo(new Message(link, HELLO));
@@ -184,6 +188,10 @@ class LinksTest {
                 leader.network().port().flush();
             }
             assertThat(leader.inbox().next()).isEqualTo(new Closed(link));
+            other.send(proposal(65, 100));
+            leader.network().port().flush();
+            byte[] sent = bytes(proposal(65, 100));
+            assertThat(reading.getInputStream().readNBytes(sent.length)).isEqualTo(sent);
         }
     }
 

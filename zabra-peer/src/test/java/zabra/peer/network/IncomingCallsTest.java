@@ -72,4 +72,14 @@ final class IncomingCallsTest implements ConnectionLog {
         loop.pass(IncomingCalls.IDLE_MILLIS);
         assertThat(wires).noneMatch(FakeWire::isOpen);
     }
+
+    @Test
+    void aNewCallerIsAnsweredWhileIdleConnectionsTakeAllPlaces() {
+        List<FakeWire> idle =
+                Stream.generate(this::connect).limit(IncomingCalls.CALLS_MAX).toList();
+        FakeWire caller = call(connect());
+        answerFirst();
+        assertThat(idle.getFirst().isOpen()).isFalse();
+        assertThat(caller.output()).hasSize(1);
+    }
 }

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import zabra.peer.ensemble.LinkStats;
 
 final class LinkOutputTest {
     private final VirtualLoop loop = new VirtualLoop();
+    private final FakeWire wire = new FakeWire("learner");
     private final LinkStats stats = new LinkStats();
     private final LinkOutput output =
             new LinkOutput(
-                    new FakeWire("learner"),
+                    wire,
                     loop,
                     null,
                     new LinkOptions(1, 1 << 20, 64 << 20, 64 << 20, 1 << 20, 1_000),
@@ -42,5 +45,21 @@ final class LinkOutputTest {
         loop.pass(1);
         assertThat(output.giveUpState(2_000)).isTrue();
         assertThat(output.isSendingState()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 500", "true, 2000"})
+    void writesWaitOnlyBrieflyForALearnerThatIsBehind(boolean reads, int millis) {
+        output.add(Collections.nCopies(60, new Bytes(1 << 20)));
+        wire.setFull(true);
+        for (int passed = 0; passed < millis; passed += 100) {
+            assertThat(output.isCongested()).isTrue();
+            loop.pass(100);
+            wire.setFull(!reads);
+            output.pump();
+            wire.setFull(true);
+        }
+        assertThat(stats.queuedBytes()).isGreaterThan(32L << 20);
+        assertThat(output.isCongested()).isFalse();
     }
 }

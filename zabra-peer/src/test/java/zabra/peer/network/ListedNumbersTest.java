@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.quorum.Member;
@@ -143,6 +144,17 @@ final class ListedNumbersTest implements ConnectionLog, SyncThreads {
         leader.admit(JoinRule.LISTED_NUMBERS);
 
         assertThat(stranger.isOpen()).isFalse();
+        assertThat(member.isOpen()).isTrue();
+    }
+
+    @Test
+    void aMemberKeepsItsLinkWhileSilentStrangersAreClosed() {
+        FakeWire member = join(1, "host1");
+        List<FakeWire> silent = Stream.generate(() -> new FakeWire("other")).limit(100).toList();
+        silent.forEach(leader::acceptQuorum);
+        assertThat(silent.getFirst().isOpen()).isFalse();
+        loop.pass(1_000);
+        assertThat(silent).noneMatch(FakeWire::isOpen);
         assertThat(member.isOpen()).isTrue();
     }
 }
