@@ -22,6 +22,7 @@ final class DocumentStyleTest {
     private static final Set<String> PAGES_ABOUT_TESTS =
             Set.of(
                     "CONTRIBUTING.md",
+                    "docs/internals/protections.md",
                     "docs/internals/releasing.md",
                     "docs/internals/testing.md",
                     "docs/internals/scenarios.md",
