@@ -16,7 +16,6 @@ import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.Extensions;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
-import zabra.peer.exchange.UnrestoredSessions;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.load.Accounting;
@@ -74,7 +73,6 @@ public final class Peer {
                         tree,
                         treeLock,
                         watches,
-                        new UnrestoredSessions(),
                         acls,
                         budget,
                         pieces,

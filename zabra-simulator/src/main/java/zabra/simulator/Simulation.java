@@ -93,10 +93,8 @@ public final class Simulation {
         trace = new Trace(time, options.trace());
         Dice shape = dice.named("shape");
         World world = new World(time, trace, dice, network(dice.named("network"), shape));
-        MachineOptions drawn = options.tampering().options(MachineOptions.draw(shape));
         boolean greedy = Greed.isChosen(options);
-        MachineOptions usual = options.usesLibrary() ? drawn.withEphemerals() : drawn;
-        MachineOptions wanted = greedy ? drawn.forGreed() : usual;
+        MachineOptions wanted = drawMachines(shape, greedy);
         int servers = options.servers() == 0 ? shape.pick(SIZES) : options.servers();
         Membership membership = servers == 1 ? null : Ensembles.draw(servers, shape);
         if (membership != null) {
@@ -158,6 +156,14 @@ public final class Simulation {
                 fast
                         ? new LostQuorums(world, checks, machines, machineOptions, this::runFor)
                         : null;
+    }
+
+    private MachineOptions drawMachines(Dice shape, boolean greedy) {
+        MachineOptions drawn = options.tampering().options(MachineOptions.draw(shape));
+        if (greedy) {
+            return drawn.forGreed();
+        }
+        return options.usesLibrary() ? drawn.withEphemerals() : drawn;
     }
 
     private Applications applications(World world, List<String> servers, MachineOptions drawn) {

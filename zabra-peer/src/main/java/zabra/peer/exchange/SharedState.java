@@ -20,7 +20,6 @@ public record SharedState(
         DataTree tree,
         TreeLock treeLock,
         Watches watches,
-        UnrestoredSessions unrestored,
         Acls acls,
         MemoryBudget budget,
         SharedPieces pieces,
@@ -30,8 +29,18 @@ public record SharedState(
         Extensions extensions) {
     private static final int SLICE_PATHS = 1024;
 
-    /** What administrators have stored in the tree to restrict clients. */
-    public record Restrictions(TenantLimits limits, AccessControl access, EventGate eventGate) {}
+    /**
+     * What restricts single clients: the settings of administrators, and watches that did not fit.
+     */
+    public record Restrictions(
+            TenantLimits limits,
+            AccessControl access,
+            EventGate eventGate,
+            UnrestoredSessions unrestored) {
+        public Restrictions(TenantLimits limits, AccessControl access, EventGate eventGate) {
+            this(limits, access, eventGate, new UnrestoredSessions());
+        }
+    }
 
     /**
      * The ephemerals of a session, in path order. Takes the tree lock for one slice at a time, so
@@ -58,6 +67,10 @@ public record SharedState(
 
     public SessionOwners sessionOwners() {
         return new SessionOwners(tree, access());
+    }
+
+    public UnrestoredSessions unrestored() {
+        return restrictions.unrestored;
     }
 
     public EventGate eventGate() {

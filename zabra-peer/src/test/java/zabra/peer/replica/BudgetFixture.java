@@ -18,7 +18,6 @@ import zabra.peer.exchange.Mailbox;
 import zabra.peer.exchange.OutputBatch;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
-import zabra.peer.exchange.UnrestoredSessions;
 import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryBudget;
@@ -79,7 +78,6 @@ final class BudgetFixture {
                         tree,
                         new TreeLock(),
                         new Watches(acls),
-                        new UnrestoredSessions(),
                         acls,
                         budget,
                         new SharedPieces(
