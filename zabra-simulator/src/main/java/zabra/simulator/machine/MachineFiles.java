@@ -1,4 +1,6 @@
 package zabra.simulator.machine;
+import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.storage.SnapshotReader;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,13 +102,22 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
 
     /**
      * Whether the files have a digest at that zxid or before it. A leader reads none from a
-     * compressed snapshot, and a refused request has none.
+     * compressed snapshot. A refused request has none, and neither has a state that may be fuzzy.
      */
     boolean haveDigestUpTo(long zxid) {
         return data.list().stream()
                         .filter(file -> file.matches("snapshot\\.[0-9a-f]+"))
-                        .anyMatch(file -> Long.parseLong(file.split("\\.", -1)[1], 16) <= zxid)
+                        .filter(file -> Long.parseLong(file.split("\\.", -1)[1], 16) <= zxid)
+                        .anyMatch(this::snapshotHasDigest)
                 || named("log.").stream().anyMatch(file -> logHasDigestUpTo(file, zxid));
+    }
+
+    private boolean snapshotHasDigest(String file) {
+        try {
+            return SnapshotReader.read(data, file, new EmptyVisitor()).digestZxid() > 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private boolean logHasDigestUpTo(String file, long zxid) {
