@@ -8,9 +8,9 @@ import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 
 /**
- * Finds containers that lost their last child, and expired TTL znodes, and has them deleted at a
- * limited rate. The delete is checked again when it is prepared, so a znode that was used or
- * created again in the meantime stays.
+ * Finds containers that lost their last child, and expired TTL znodes, and has them deleted as fast
+ * as the options and the commits allow. The delete is checked again when it is prepared, so a znode
+ * that was used or created again in the meantime stays.
  *
  * <p>A check examines one slice of znodes in each turn, so that no write waits for the whole check.
  * Replica thread.
@@ -62,9 +62,10 @@ final class ContainerReaper {
     }
 
     /**
+     * @param room how many deletes may begin now
      * @param delete gets the path and the mzxid of each znode
      */
-    void run(long nowMillis, long wallMillis, ObjLongConsumer<String> delete) {
+    void run(long nowMillis, long wallMillis, int room, ObjLongConsumer<String> delete) {
         if (nowMillis >= nextCheckMillis) {
             nextCheckMillis = nowMillis + checkMillis;
             if (candidates.isEmpty() && !isSearching()) {
@@ -80,7 +81,7 @@ final class ContainerReaper {
         }
         if (!candidates.isEmpty()) {
             allowance = Math.min(1000, allowance + (nowMillis - lastRunMillis) * perMilli);
-            while (allowance >= 1 && !candidates.isEmpty()) {
+            for (int i = 0; i < room && allowance >= 1 && !candidates.isEmpty(); i++) {
                 allowance--;
                 Candidate next = candidates.remove();
                 delete.accept(next.path(), next.mzxid());

@@ -8,6 +8,7 @@ import zabra.peer.access.StoredAccess;
 import zabra.protocol.Id;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
+import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
 import zabra.tree.DataTree;
@@ -25,6 +26,11 @@ final class OwnWrites {
 
     static final RequestRecord NO_BODY = RequestRecord.copyOf(new byte[0]);
 
+    /** The deletes of containers and TTL znodes in one round, while clients write nothing. */
+    private static final int ROUND_DELETES_MIN = 256;
+
+    private static final int ROUND_DELETES_MAX = 20_000;
+
     private final DataTree tree;
     private final LeaderSessions sessions;
     private final Proposer proposer;
@@ -33,6 +39,14 @@ final class OwnWrites {
     private final ReplicaMemory memory;
     private final RandomGenerator random;
     private boolean revertWaits;
+
+    /** The last zxid of the tree when the present round of deletes began. */
+    private long roundZxid;
+
+    private int roundDeletes;
+    private int begunDeletes;
+    private int waitingDeletes;
+    private long lastDeleteZxid;
 
     /** The next write of the id follows this transaction; {@code Long.MAX_VALUE} for none. */
     private long idAfterZxid = Long.MAX_VALUE;
@@ -95,7 +109,35 @@ final class OwnWrites {
 
     void deleteContainer(String path, long mzxid) {
         JuteWriter body = new JuteWriter().writeString(path).writeLong(mzxid);
-        waiting.inOrder(() -> propose(0, 0, OpCode.DELETE_CONTAINER, record(body)));
+        begunDeletes++;
+        waitingDeletes++;
+        waiting.inOrder(() -> {
+            waitingDeletes--;
+            lastDeleteZxid =
+                    Math.max(lastDeleteZxid, propose(0, 0, OpCode.DELETE_CONTAINER, record(body)));
+        });
+    }
+
+    /**
+     * How often {@link #deleteContainer} may be called now. A round of deletes begins when the tree
+     * has the last one, so a client's write waits behind one round at most. A round has two more
+     * deletes for each other write during the last round, so that clients cannot create such znodes
+     * faster than they go.
+     */
+    int roomForDeletes() {
+        // A proposal of an earlier epoch may never be applied.
+        boolean unapplied =
+                tree.lastZxid() < lastDeleteZxid
+                        && proposer.isPrimary()
+                        && Zxid.epoch(lastDeleteZxid) == Zxid.epoch(proposer.nextZxid());
+        if (waitingDeletes == 0 && !unapplied) {
+            long others =
+                    Math.clamp(tree.lastZxid() - roundZxid - begunDeletes, 0, ROUND_DELETES_MAX);
+            roundDeletes = (int) Math.min(ROUND_DELETES_MIN + 2 * others, ROUND_DELETES_MAX);
+            roundZxid = tree.lastZxid();
+            begunDeletes = 0;
+        }
+        return roundDeletes - begunDeletes;
     }
 
     /** Ends a trial of access rules whose time is over, unless they change meanwhile. */
@@ -170,16 +212,19 @@ final class OwnWrites {
         return RequestRecord.copyOf(body.array(), 0, body.position());
     }
 
-    private void propose(long sessionId, int cxid, OpCode op, RequestRecord body) {
+    /** Returns the zxid of the transaction, or 0 if the write makes none. */
+    private long propose(long sessionId, int cxid, OpCode op, RequestRecord body) {
         if (!proposer.isPrimary()) {
-            return;
+            return 0;
         }
         Prepared made =
                 proposer.prepare(
                         new WriteRequest.Indirect(
                                 sessionId, null, cxid, op, body, SERVER_ITSELF, false));
-        if (made.txn() != null) {
-            proposer.propose(made.txn());
+        if (made.txn() == null) {
+            return 0;
         }
+        proposer.propose(made.txn());
+        return made.txn().zxid();
     }
 }

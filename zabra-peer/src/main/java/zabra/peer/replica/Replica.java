@@ -418,7 +418,9 @@ public final class Replica implements ReplicaInbox {
             requests.own().writeId();
             sessions.leader().closeExpired(nowMillis, requests.own()::closeSession);
             if (!longWork.isHelping()) {
-                reaper.run(nowMillis, clock.wallMillis(), requests.own()::deleteContainer);
+                OwnWrites own = requests.own();
+                reaper.run(
+                        nowMillis, clock.wallMillis(), own.roomForDeletes(), own::deleteContainer);
             }
         } else {
             reaper.pass(nowMillis);

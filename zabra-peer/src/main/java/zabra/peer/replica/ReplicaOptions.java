@@ -25,6 +25,6 @@ public record ReplicaOptions(
     /** With defaults for the other settings. */
     public static ReplicaOptions of(int tickMillis, int snapCount) {
         return new ReplicaOptions(
-                tickMillis, 0, snapCount, 4L << 30, new Containers(60_000, 10_000, 0));
+                tickMillis, 0, snapCount, 4L << 30, new Containers(60_000, Integer.MAX_VALUE, 0));
     }
 }

@@ -17,6 +17,7 @@ import zabra.tree.TreeOptions;
 import zabra.tree.ZnodeView;
 
 final class ContainerReaperTest {
+    private static final int ROOM = 1_000;
     private static final long START = 500_000;
     private static final long CHECK_MILLIS = 60_000;
 
@@ -58,8 +59,8 @@ final class ContainerReaperTest {
     /** Runs one check, at that age of all znodes, until nothing is left. */
     private List<String> check(ContainerReaper reaper, long ageMillis) {
         long at = reaper.nextMillis();
-        reaper.run(at, 1_000 + ageMillis, this::delete);
-        reaper.run(at + 1_000, 1_000 + ageMillis, this::delete);
+        reaper.run(at, 1_000 + ageMillis, ROOM, this::delete);
+        reaper.run(at + 1_000, 1_000 + ageMillis, ROOM, this::delete);
         return deleted;
     }
 
@@ -95,14 +96,14 @@ final class ContainerReaperTest {
         }
         ContainerReaper reaper = reaper(0);
         long due = START + CHECK_MILLIS;
-        reaper.run(due - 1, 0, this::delete);
+        reaper.run(due - 1, 0, ROOM, this::delete);
         assertThat(deleted).isEmpty();
-        reaper.run(due, 0, this::delete);
+        reaper.run(due, 0, ROOM, this::delete);
         assertThat(deleted).hasSize(1);
         assertThat(reaper.nextMillis()).isEqualTo(due + 1);
-        reaper.run(due + 90, 0, this::delete);
+        reaper.run(due + 90, 0, ROOM, this::delete);
         assertThat(deleted).hasSize(1);
-        reaper.run(due + 210, 0, this::delete);
+        reaper.run(due + 210, 0, ROOM, this::delete);
         assertThat(deleted).hasSize(3);
         assertThat(reaper.nextMillis()).isEqualTo(due + CHECK_MILLIS);
     }
@@ -112,8 +113,8 @@ final class ContainerReaperTest {
         emptiedContainer("/a");
         emptiedContainer("/b");
         ContainerReaper reaper = reaper(0);
-        reaper.run(START + CHECK_MILLIS - 1, 0, this::delete);
-        reaper.run(START + CHECK_MILLIS, 0, this::delete);
+        reaper.run(START + CHECK_MILLIS - 1, 0, ROOM, this::delete);
+        reaper.run(START + CHECK_MILLIS, 0, ROOM, this::delete);
         reaper.pass(START + CHECK_MILLIS + 1);
         assertThat(reaper.nextMillis()).isEqualTo(START + 2 * CHECK_MILLIS);
         reaper.pass(START + 2 * CHECK_MILLIS);
@@ -137,7 +138,7 @@ final class ContainerReaperTest {
         long now = START + CHECK_MILLIS;
         do {
             int before = deleted.size();
-            reaper.run(now++, 2_000, this::delete);
+            reaper.run(now++, 2_000, ROOM, this::delete);
             // One turn may have the last containers and the first TTL znodes.
             assertThat(deleted.size() - before).isLessThan(2 * ContainerReaper.SLICE_ZNODES);
         } while (reaper.isSearching());
@@ -153,12 +154,12 @@ final class ContainerReaperTest {
         emptiedContainer("/last");
         ContainerReaper reaper = reaper(0);
         long due = START + CHECK_MILLIS;
-        reaper.run(due, 0, this::delete);
+        reaper.run(due, 0, ROOM, this::delete);
         assertThat(reaper.nextMillis()).isEqualTo(due + 1);
         for (int i = 0; i < count; i++) {
             apply(new Txn.Delete(OpCode.DELETE, "/c" + (1000 + i)));
         }
-        reaper.run(due, 0, this::delete);
+        reaper.run(due, 0, ROOM, this::delete);
         assertThat(deleted).containsExactly("/last");
         assertThat(reaper.isSearching()).isFalse();
     }
@@ -169,7 +170,7 @@ final class ContainerReaperTest {
             container("/c" + i);
         }
         ContainerReaper reaper = reaper(0);
-        reaper.run(START + CHECK_MILLIS, 0, this::delete);
+        reaper.run(START + CHECK_MILLIS, 0, ROOM, this::delete);
         assertThat(reaper.isSearching()).isTrue();
         reaper.pass(START + CHECK_MILLIS);
         assertThat(reaper.isSearching()).isFalse();

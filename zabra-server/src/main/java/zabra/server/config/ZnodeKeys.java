@@ -31,9 +31,12 @@ final class ZnodeKeys {
                             "interval at which empty containers and expired TTL znodes are looked"
                                     + " for, in ms");
     static final Applied<Integer> REAPER_PER_MINUTE =
-            KEYS.raw("znode.container.maxPerMinute", atLeast(1, ""), 10_000)
+            KEYS.raw("znode.container.maxPerMinute", atLeast(1, ""), Integer.MAX_VALUE)
+                    .showsDefault("no limit")
                     .provedBy(START)
-                    .means("how many of them are deleted per minute");
+                    .means(
+                            "the most empty containers and expired TTL znodes that are deleted in a"
+                                    + " minute");
     static final Applied<Long> REAPER_NEVER_USED =
             KEYS.raw(
                             "znode.container.maxNeverUsedIntervalMs",

@@ -209,7 +209,12 @@ class AppliedKeysTest {
                         60000,
                         "100",
                         100),
-                key("znode.container.maxPerMinute", c -> c.reaper().perMinuteMax(), 10000, "5", 5),
+                key(
+                        "znode.container.maxPerMinute",
+                        c -> c.reaper().perMinuteMax(),
+                        Integer.MAX_VALUE,
+                        "5",
+                        5),
                 key(
                         "znode.container.maxNeverUsedIntervalMs",
                         c -> c.reaper().neverUsedMillisMax(),
