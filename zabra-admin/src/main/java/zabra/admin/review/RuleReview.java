@@ -2,6 +2,7 @@ package zabra.admin.review;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,12 +32,14 @@ public final class RuleReview {
     private static final int LISTED_LEAVES_MAX = 10;
 
     private final Rules rules;
+    private final int[] allBlocks;
     private final ZnodeTree tree;
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> named = new TreeSet<>();
 
     private RuleReview(Rules rules, ZnodeTree tree) {
         this.rules = rules;
+        allBlocks = IntStream.range(0, rules.blockCount()).toArray();
         this.tree = tree;
     }
 
@@ -47,7 +50,7 @@ public final class RuleReview {
      */
     public static List<String> of(String rules, String source, AccessSurvey survey)
             throws InterruptedException {
-        List<String> warnings = new ArrayList<>(ofLines(rules, source, survey));
+        List<String> warnings = new ArrayList<>(ofLines(rules, source, survey::children));
         try {
             warnings.addAll(ofServers(survey));
             warnings.addAll(of(RuleText.parse(rules), KnownClients.of(survey), survey::children));
@@ -66,7 +69,7 @@ public final class RuleReview {
             warnings.addAll(
                     overview.revertsInMillis() >= 0
                             ? of(rules.enforced(), IN_FORCE, survey)
-                            : ofLines(rules.enforced(), IN_FORCE, survey));
+                            : ofLines(rules.enforced(), IN_FORCE, survey::children));
         }
         if (!rules.rehearsed().isEmpty() && !rules.rehearsed().equals(rules.enforced())) {
             warnings.addAll(of(rules.rehearsed(), "the rehearsed rules", survey));
@@ -75,15 +78,20 @@ public final class RuleReview {
     }
 
     /** Names only the lines that seem to be mistyped. */
-    private static List<String> ofLines(String rules, String source, AccessSurvey survey)
+    static List<String> ofLines(String rules, String source, ZnodeTree znodes)
             throws InterruptedException {
         List<String> warnings = new ArrayList<>();
+        Set<String> listedParents = new HashSet<>();
+        Set<String> listed = new HashSet<>();
         RuleWarnings.Tree tree =
                 path -> {
-                    AccessReports.Children all = survey.children(Paths.parent(path));
-                    boolean found =
-                            all.children().stream()
-                                    .anyMatch(child -> child.name().equals(Paths.name(path)));
+                    String parent = Paths.parent(path);
+                    AccessReports.Children all = znodes.children(parent);
+                    if (listedParents.add(parent)) {
+                        all.children()
+                                .forEach(child -> listed.add(Paths.child(parent, child.name())));
+                    }
+                    boolean found = listed.contains(path);
                     if (!found && all.more() > 0) {
                         warnings.add(path + " has too many siblings to check whether it exists");
                     }
@@ -153,6 +161,10 @@ public final class RuleReview {
     }
 
     private void findQuietClients(KnownClients clients) {
+        String closed =
+                NameList.of(
+                        rules.protectedPaths().stream()
+                                .map(path -> path.equals(Paths.ROOT) ? "any znode" : path));
         clients.connected().stream()
                 .map(Client::key)
                 .filter(key -> !key.isAdministrator() && rules.blocksOf(key).length == 0)
@@ -164,20 +176,13 @@ public final class RuleReview {
                         warnings.add(
                                 name
                                         + " is connected, but no block names it. It cannot use "
-                                        + NameList.of(
-                                                rules.protectedPaths().stream()
-                                                        .map(path ->
-                                                                path.equals(Paths.ROOT)
-                                                                        ? "any znode"
-                                                                        : path))
+                                        + closed
                                         + "."));
     }
 
     /** It descends only along the paths that the rules name. */
     private void findClosedSubtrees(String parent) throws IOException {
-        int[] all = IntStream.range(0, rules.blockCount()).toArray();
-        if (rules.allowsInAnyChild(all, parent, Need.STAT)
-                && rules.protectedPaths().stream().noneMatch(path -> Paths.isIn(path, parent))) {
+        if (rules.allowsInAnyChild(allBlocks, parent, Need.STAT) && !rules.protectsBelow(parent)) {
             return;
         }
         AccessReports.Children children = tree.children(parent);
@@ -187,7 +192,7 @@ public final class RuleReview {
             if (path.equals("/zookeeper")) {
                 continue;
             }
-            if (rules.allows(all, path, Need.STAT)) {
+            if (rules.allows(allBlocks, path, Need.STAT)) {
                 if (child.znodes() > 1) {
                     findClosedSubtrees(path);
                 }

@@ -17,11 +17,11 @@ public final class RuleWarnings {
         boolean exists(String path) throws IOException, InterruptedException;
     }
 
-    private final List<String> protectedPaths;
+    private final Rules rules;
     private final Optional<Tree> tree;
 
-    private RuleWarnings(List<String> protectedPaths, Optional<Tree> tree) {
-        this.protectedPaths = protectedPaths;
+    private RuleWarnings(Rules rules, Optional<Tree> tree) {
+        this.rules = rules;
         this.tree = tree;
     }
 
@@ -33,7 +33,7 @@ public final class RuleWarnings {
      */
     public static List<String> of(String rules, Optional<Tree> tree)
             throws IOException, InterruptedException {
-        RuleWarnings check = new RuleWarnings(RuleText.parse(rules).protectedPaths(), tree);
+        RuleWarnings check = new RuleWarnings(RuleText.parse(rules), tree);
         List<String> warnings = new ArrayList<>();
         List<String> lines = rules.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
@@ -81,9 +81,7 @@ public final class RuleWarnings {
         if (spelling.isPresent() && !isInTree(path)) {
             return spelling;
         }
-        return protectedPaths.stream()
-                        .anyMatch(
-                                top -> Paths.isIn(path, top) || (subtree && Paths.isIn(top, path)))
+        return rules.protects(path) || (subtree && rules.protectsBelow(path))
                 ? Optional.empty()
                 : Optional.of(
                         "no protect line covers "

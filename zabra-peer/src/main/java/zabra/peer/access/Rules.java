@@ -110,6 +110,31 @@ public final class Rules {
         return protectedPaths;
     }
 
+    /** Whether a protect line names this path, or one of its ancestors. */
+    boolean protects(String path) {
+        return nodesTo(path).stream().anyMatch(node -> node.isProtected);
+    }
+
+    /** Whether a protect line names a path below this one. */
+    public boolean protectsBelow(String path) {
+        List<Node> nodes = nodesTo(path);
+        return nodes.size() > names(path).size() && nodes.getLast().protectsBelow;
+    }
+
+    /** The nodes from the root towards a path, as far as the lines name them. */
+    private List<Node> nodesTo(String path) {
+        List<Node> nodes = new ArrayList<>(List.of(root));
+        for (String name : names(path)) {
+            byte[] utf8 = name.getBytes(StandardCharsets.UTF_8);
+            Node child = nodes.getLast().children.get(utf8, 0, utf8.length);
+            if (child == null) {
+                break;
+            }
+            nodes.add(child);
+        }
+        return nodes;
+    }
+
     public int blockCount() {
         return blocks.size();
     }
