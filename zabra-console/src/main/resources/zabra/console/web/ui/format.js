@@ -47,8 +47,11 @@ export const dateTime = (millis) => new Date(millis).toLocaleString("sv");
  */
 export const moment = (millis) => dateTime(millis).replace(dateTime(Date.now()).slice(0, 11), "");
 
-/** @param {string} text */
-export const capitalize = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+/**
+ * A text that begins with an identity, such as ip:10.0.0.7, keeps its spelling.
+ * @param {string} text
+ */
+export const capitalize = (text) => (/^[\w-]+:\S/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1));
 
 /**
  * Shows characters that are invisible, or that change the direction of text, as escapes.
