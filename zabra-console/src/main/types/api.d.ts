@@ -137,6 +137,8 @@ type Limit = {
   max: Amounts;
   used: Amounts;
   exceeded: Amounts;
+  sessions?: number;
+  passedEarly?: number;
   warning?: string;
 };
 type LimitReport = Merged & { version: number; problems: string[]; limits: Limit[] };

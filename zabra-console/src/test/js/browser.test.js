@@ -494,6 +494,14 @@ test("leads from a busy client of another server to its path, to a limit, and to
   await input("Requests/s").fill("10");
   await submit("Save");
   await see(`server ${other.id}: exceeded`);
+  await see(/^1 session$/, "Limits");
+  await page.locator(".good", { hasText: "Enforced" }).waitFor();
+  await zabra("limit", "set", "typo", "--identity", "digest:Flood", "--requests", "7", follower.config);
+  const typo = page.getByRole("row", { name: "digest:Flood" });
+  await typo.getByText("No session now").waitFor();
+  assert.equal(await typo.locator(".good").count(), 0);
+  await zabra("limit", "remove", "typo", follower.config);
+  await typo.waitFor({ state: "detached" });
   await follow("Sessions");
   await see(client.session, "Sessions");
   await page.getByLabel("Find a session").fill("FLOOD");
@@ -505,6 +513,7 @@ test("leads from a busy client of another server to its path, to a limit, and to
   await click("Remove");
   await see("It is now: path /none, 7 requests/s");
   await see("May match nobody");
+  await see("Enforced", "Limits");
   await submit("Remove");
   await see("There are no limits");
   await page.locator("#new-limit:focus").waitFor();

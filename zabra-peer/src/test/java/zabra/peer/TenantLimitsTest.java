@@ -236,6 +236,7 @@ final class TenantLimitsTest {
             pass(100);
             assertThat(ann.xids()).containsExactly(xid);
         }
+        assertThat(active().passedEarly()).isEqualTo(3);
     }
 
     @Test
@@ -258,6 +259,7 @@ final class TenantLimitsTest {
             pass(1_300);
             assertThat(ann.xids()).containsExactly(xid);
         }
+        assertThat(active().passedEarly()).isEqualTo(5);
     }
 
     @Test

@@ -26,7 +26,7 @@ final class InnerPackagesTest {
                     Map.entry("peer.read", "exchange output limits stats port tenant access"),
                     Map.entry("peer.exchange", "output limits load tenant access"),
                     Map.entry("peer.load", ""),
-                    Map.entry("peer.tenant", "load"),
+                    Map.entry("peer.tenant", "limits load"),
                     Map.entry("peer.access", "load"),
                     Map.entry("peer.output", "limits"),
                     Map.entry("peer.limits", ""),

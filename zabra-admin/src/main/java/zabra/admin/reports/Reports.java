@@ -75,10 +75,7 @@ public interface Reports {
     /** The report {@code /limits}. */
     record Limits(int version, List<String> problems, List<Limit> limits) {}
 
-    /**
-     * The keys of the maps are resources. {@code used} lacks those that are rates. {@code warning}
-     * says why the limit may match nobody.
-     */
+    /** The keys of the maps are resources. {@code used} lacks those that are rates. */
     record Limit(
             String name,
             @OrNull String path,
@@ -89,7 +86,17 @@ public interface Reports {
             Map<String, Number> max,
             Map<String, Number> used,
             Map<String, Number> exceeded,
-            Optional<String> warning) {}
+            @Inline LimitEffect effect) {}
+
+    /**
+     * What a limit does on one server. Older servers report no numbers.
+     *
+     * @param sessions how many sessions the limit matches now
+     * @param passedEarly how many requests the limit has let pass before their turn
+     * @param warning why the limit may match nobody
+     */
+    record LimitEffect(
+            Optional<Long> sessions, Optional<Long> passedEarly, Optional<String> warning) {}
 
     /** The report {@code /capacity}. */
     record Capacity(List<Usage> capacity) {}

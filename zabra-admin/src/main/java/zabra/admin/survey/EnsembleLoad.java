@@ -139,7 +139,8 @@ public record EnsembleLoad(
                                 Stream.concat(
                                         each.problems().stream(),
                                         each.limits().stream()
-                                                .flatMap(limit -> limit.warning().stream())))
+                                                .flatMap(limit ->
+                                                        limit.effect().warning().stream())))
                         .distinct()
                         .toList());
     }

@@ -68,14 +68,13 @@ final class Admission {
         }
         lane.lockForRead();
         if (connection.isOpen()) {
-            int before = limits.heapBytes();
             limits.select(
                     now,
                     connection.identities(),
                     shared.acls(),
+                    shared.budget().of(MemoryKind.LIMITS),
                     lane.nowMillis(),
                     this::countExisting);
-            shared.budget().of(MemoryKind.CONNECTIONS).add(limits.heapBytes() - before);
         }
     }
 
@@ -129,7 +128,7 @@ final class Admission {
         if (exempt) {
             return Verdict.PASS;
         }
-        long millis = op == OpCode.PING ? 0 : delayMillis(request, request.bytes());
+        long millis = delayMillis(request, request.bytes());
         if (millis > 0) {
             delay(millis);
             return Verdict.WAIT;
@@ -173,7 +172,9 @@ final class Admission {
      */
     long delayMillis(RequestClass request, int bytes) {
         refresh();
-        long millis = limits.delayMillis(request, lane.nowMillis());
+        limits.use(request);
+        boolean ping = request != null && request.op() == OpCode.PING;
+        long millis = ping ? 0 : limits.delayMillis(request, lane.nowMillis());
         if (millis == 0) {
             return 0;
         }
@@ -229,7 +230,6 @@ final class Admission {
 
     /** The connection is closed. */
     void release() {
-        shared.budget().of(MemoryKind.CONNECTIONS).add(-limits.heapBytes());
         limits.release();
     }
 }

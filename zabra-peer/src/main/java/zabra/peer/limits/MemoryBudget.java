@@ -100,6 +100,7 @@ public final class MemoryBudget {
             case SESSIONS -> budget / 8;
             case WATCHES -> Math.clamp(used + room, limits.watchBytesMin(), budget / 2);
             case CONNECTIONS -> budget / 4;
+            case LIMITS -> working / 4;
             case IDENTITIES, INPUT -> working / 16 + spare / 16;
             // A learner's requests must fit into the queue of its link.
             case REQUESTS -> Math.min(working / 8 + spare / 12, limits.linkBytesMax() / 2);

@@ -8,6 +8,11 @@ public enum MemoryKind {
     WATCHES,
     CONNECTIONS,
     IDENTITIES,
+    /**
+     * The shares of connections in the limits of tenants. They are not among the stored kinds,
+     * because they must cost no client its connection or its create.
+     */
+    LIMITS,
     /** Bytes from clients that were read ahead, and wait until their connection continues. */
     INPUT,
     /** Requests of this server's clients, from their first byte until they are answered. */

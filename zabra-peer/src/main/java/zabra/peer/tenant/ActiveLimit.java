@@ -1,6 +1,8 @@
 package zabra.peer.tenant;
 
+import java.util.concurrent.atomic.AtomicLong;
 import zabra.peer.load.RequestClass;
+import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 
 /** A limit in force on this server, with its counters. Thread-safe. */
@@ -14,6 +16,8 @@ public final class ActiveLimit {
     final Allowance shared;
     private final LimitRule rule;
     private final Counts exceeded = new Counts();
+    private final AtomicLong sessions = new AtomicLong();
+    private final AtomicLong passedEarly = new AtomicLong();
 
     /**
      * New sessions do not wait behind requests, so that a flood of requests locks nobody out. Null
@@ -27,9 +31,31 @@ public final class ActiveLimit {
         subtree = RequestClass.subtree(rule.path() == null ? Paths.ROOT : rule.path());
         shared = new Allowance(rule, nowMillis);
         newSessions =
-                shared.requests != null && subtree.length == 0 && !rule.perSession()
+                shared.requests != null && coversAll() && !rule.perSession()
                         ? new RateBucket(rule.max().get(Resource.REQUESTS), nowMillis)
                         : null;
+    }
+
+    /** Whether it applies to all znodes, and to requests without a path. */
+    boolean coversAll() {
+        return subtree.length == 0;
+    }
+
+    /** How many parts of the request it covers. */
+    int requestsOf(RequestClass request) {
+        return coversAll() ? request.requests() : request.partsIn(subtree);
+    }
+
+    /**
+     * Whether the request needs a share in it. A ping counts only as a sign of its session.
+     *
+     * @param request null for one whose paths are not known yet
+     */
+    boolean isUsedBy(RequestClass request) {
+        return request == null
+                ? coversAll()
+                : requestsOf(request) > 0
+                        && (request.op() != OpCode.PING || rule.limits(Resource.SESSIONS));
     }
 
     boolean countsNewSessions() {
@@ -70,5 +96,26 @@ public final class ActiveLimit {
     /** How many requests have exceeded it. */
     public Counts exceeded() {
         return exceeded;
+    }
+
+    /**
+     * The connected sessions that it matches. With a path below the root, only the sessions that
+     * have used that subtree count.
+     */
+    public long sessions() {
+        return sessions.get();
+    }
+
+    void countSession(int change) {
+        sessions.addAndGet(change);
+    }
+
+    /** How many requests have run before their turn, or without a share. */
+    public long passedEarly() {
+        return passedEarly.get();
+    }
+
+    void countPassedEarly(int requests) {
+        passedEarly.addAndGet(requests);
     }
 }

@@ -2,16 +2,21 @@ package zabra.peer.tenant;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
+import zabra.peer.limits.Account;
 import zabra.peer.load.RequestClass;
 import zabra.protocol.Id;
 import zabra.tree.acl.Acls;
 
 /**
- * The limits that apply to one connection. Its lane only, except for {@link #count} and {@link
- * #refusesWatch}, which need the tree lock.
+ * The limits that apply to one connection. The connection gets its share in a limit when it first
+ * uses that limit. A limit does not apply while the memory has no room for the share.
+ *
+ * <p>Its lane only, except for {@link #count} and {@link #refusesWatch}, which need the tree lock.
  */
 public final class ClientLimits {
     /** Instead of a delay: too many new sessions wait. */
@@ -25,13 +30,18 @@ public final class ClientLimits {
 
     private static final LimitShare[] NONE = {};
 
-    /** The heap that a share takes, with an allowance of its own. */
-    private static final int SHARE_BYTES = 384;
-
     /** Ephemerals of the request that completes as number {@code request}. */
     private record Pending(long request, Allowance allowance, int count) {}
 
     private volatile LimitShare[] shares = NONE;
+
+    /** The limits that match the client, and in which it has no share yet. */
+    private volatile LimitSet unused = LimitSet.NONE;
+
+    /** Null before the first {@link #select}. */
+    private Account memory;
+
+    private long selectedMillis;
 
     /** Limits from later versions never refuse this session. */
     private long openedInVersion = -1;
@@ -96,55 +106,130 @@ public final class ClientLimits {
     }
 
     public boolean isEmpty() {
-        return shares.length == 0;
-    }
-
-    public int heapBytes() {
-        return shares.length * SHARE_BYTES;
+        // A new share enters the shares before it leaves the unused limits.
+        return unused.isEmpty() && shares.length == 0;
     }
 
     /**
      * Finds the limits for these identities. The caller holds the tree lock.
      *
+     * @param account pays for the shares; the same in each call
      * @param existing counts the connection's watches or ephemerals on matching paths
      */
     public void select(
             TenantLimits.Version version,
             List<Id> identities,
             Acls acls,
+            Account account,
             long nowMillis,
             ToLongBiFunction<Resource, Predicate<String>> existing) {
-        List<LimitShare> old = new ArrayList<>(List.of(shares));
-        List<LimitShare> selected = new ArrayList<>();
-        for (ActiveLimit limit : version.limits()) {
-            if (limit.rule().matches(identities, acls)) {
-                selected.add(
-                        old.stream()
-                                .filter(share -> share.limit == limit)
-                                .findFirst()
-                                .orElseGet(() -> join(limit, nowMillis, existing)));
-            }
-        }
-        old.removeAll(selected);
-        old.forEach(LimitShare::release);
-        shares = selected.toArray(NONE);
+        memory = account;
+        selectedMillis = nowMillis;
+        LimitSet before = unused;
+        keepOnly(LimitSet.of(version.limits(), limit -> limit.rule().matches(identities, acls)));
+        unused.stream()
+                .filter(limit -> !before.contains(limit))
+                .forEach(limit -> countExisting(limit, existing));
     }
 
-    private LimitShare join(
-            ActiveLimit limit,
-            long nowMillis,
-            ToLongBiFunction<Resource, Predicate<String>> existing) {
-        LimitShare share = new LimitShare(limit, nowMillis);
-        for (Resource resource : List.of(Resource.WATCHES, Resource.EPHEMERALS)) {
-            if (share.limits(resource)) {
-                share.count(resource, existing.applyAsLong(resource, share.rule::covers));
+    private synchronized void keepOnly(LimitSet matching) {
+        countMatches(-1);
+        List<LimitShare> kept = new ArrayList<>();
+        LimitSet others = matching;
+        for (LimitShare share : shares) {
+            if (matching.contains(share.limit)) {
+                kept.add(share);
+                others = others.without(share.limit);
+            } else {
+                share.release();
+                memory.add(-LimitShare.heapBytes(share.rule));
             }
         }
-        if (share.rule.path() == null
-                && (limit.since > openedInVersion || share.hasRoom(Resource.SESSIONS, 1))) {
-            share.count(Resource.SESSIONS, 1);
+        shares = kept.toArray(NONE);
+        unused = others;
+        countMatches(1);
+    }
+
+    /** See {@link ActiveLimit#sessions}. */
+    private void countMatches(int change) {
+        for (LimitShare share : shares) {
+            share.limit.countSession(change);
         }
-        return share;
+        for (int i = unused.next(0); i >= 0; i = unused.next(i + 1)) {
+            if (unused.get(i).coversAll()) {
+                unused.get(i).countSession(change);
+            }
+        }
+    }
+
+    private void countExisting(
+            ActiveLimit limit, ToLongBiFunction<Resource, Predicate<String>> existing) {
+        LimitRule rule = limit.rule();
+        for (Resource resource : List.of(Resource.WATCHES, Resource.EPHEMERALS)) {
+            long count = rule.limits(resource) ? existing.applyAsLong(resource, rule::covers) : 0;
+            if (count > 0) {
+                join(limit).ifPresent(share -> share.count(resource, count));
+            }
+        }
+        if (rule.path() == null && rule.limits(Resource.SESSIONS)) {
+            join(limit)
+                    .filter(share ->
+                            limit.since > openedInVersion || share.hasRoom(Resource.SESSIONS, 1))
+                    .ifPresent(share -> share.count(Resource.SESSIONS, 1));
+        }
+    }
+
+    /** Returns the share in a limit, and makes it if the limit is unused and there is room. */
+    private synchronized Optional<LimitShare> join(ActiveLimit limit) {
+        if (hasRoomFor(limit) && unused.contains(limit)) {
+            memory.add(LimitShare.heapBytes(limit.rule()));
+            LimitShare[] more = Arrays.copyOf(shares, shares.length + 1);
+            more[shares.length] = new LimitShare(limit, selectedMillis);
+            shares = more;
+            unused = unused.without(limit);
+            limit.countSession(limit.coversAll() ? 0 : 1);
+        }
+        return Optional.ofNullable(shareIn(limit));
+    }
+
+    /** Limits that only count leave half of the memory to those that are enforced. */
+    private boolean hasRoomFor(ActiveLimit limit) {
+        return memory.used() < (limit.rule().enforced() ? memory.max() : memory.max() / 2);
+    }
+
+    /** Null if there is none. */
+    private LimitShare shareIn(ActiveLimit limit) {
+        for (LimitShare share : shares) {
+            if (share.limit == limit) {
+                return share;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Makes the shares that a request needs. Call it before the questions about that request.
+     *
+     * @param request null for one whose paths are not known yet
+     */
+    public void use(RequestClass request) {
+        LimitSet left = unused;
+        for (int i = left.next(0); i >= 0; i = left.next(i + 1)) {
+            if (left.get(i).isUsedBy(request) && hasRoomFor(left.get(i))) {
+                join(left.get(i));
+            }
+        }
+    }
+
+    /** The same for a new watch or ephemeral, which may come without a request for its path. */
+    private void use(Resource resource, String path) {
+        LimitSet left = unused;
+        for (int i = left.next(0); i >= 0; i = left.next(i + 1)) {
+            LimitRule rule = left.get(i).rule();
+            if (rule.covers(path) && rule.limits(resource) && hasRoomFor(left.get(i))) {
+                join(left.get(i));
+            }
+        }
     }
 
     /**
@@ -153,7 +238,7 @@ public final class ClientLimits {
      */
     public LimitRule admitSession(RequestClass request) {
         for (LimitShare share : shares) {
-            if (share.lacksSession() && share.requestsOf(request) > 0) {
+            if (share.lacksSession() && share.limit.requestsOf(request) > 0) {
                 if (share.limit.since <= openedInVersion && share.refuses(Resource.SESSIONS, 1)) {
                     return share.rule;
                 }
@@ -168,7 +253,7 @@ public final class ClientLimits {
         long until = nowMillis;
         for (LimitShare share : shares) {
             if (share.notBeforeMillis() > until
-                    && (request == null ? share.isLikely() : share.requestsOf(request) > 0)) {
+                    && (request == null ? share.isLikely() : share.limit.requestsOf(request) > 0)) {
                 until = share.notBeforeMillis();
                 noteDelay(share.rule, nowMillis);
             }
@@ -200,7 +285,7 @@ public final class ClientLimits {
     public void charge(
             RequestClass request, long replyBytes, int inFlight, boolean early, long nowMillis) {
         for (LimitShare share : shares) {
-            int requests = share.requestsOf(request);
+            int requests = share.limit.requestsOf(request);
             if (requests > 0) {
                 share.charge(
                         requests,
@@ -209,6 +294,13 @@ public final class ClientLimits {
                         early,
                         nowMillis);
                 chargeEphemerals(share, share.ephemeralsOf(request), inFlight);
+            }
+        }
+        LimitSet left = unused;
+        for (int i = left.next(0); i >= 0; i = left.next(i + 1)) {
+            if (left.get(i).isUsedBy(request)) {
+                // The memory had no room for the share.
+                left.get(i).countPassedEarly(left.get(i).requestsOf(request));
             }
         }
     }
@@ -246,15 +338,12 @@ public final class ClientLimits {
 
     /** What counts against that limit for this connection; 0 if it does not apply. Any thread. */
     public long used(ActiveLimit limit, Resource resource) {
-        for (LimitShare share : shares) {
-            if (share.limit == limit) {
-                return share.allowance.used.get(resource);
-            }
-        }
-        return 0;
+        LimitShare share = shareIn(limit);
+        return share == null ? 0 : share.allowance.used.get(resource);
     }
 
     public boolean refusesWatch(String path, int count) {
+        use(Resource.WATCHES, path);
         for (LimitShare share : shares) {
             if (share.rule.covers(path) && share.refuses(Resource.WATCHES, count)) {
                 return true;
@@ -265,6 +354,9 @@ public final class ClientLimits {
 
     /** The connection has more or fewer watches or ephemerals. */
     public void count(Resource resource, String path, int change) {
+        if (change > 0) {
+            use(resource, path);
+        }
         for (LimitShare share : shares) {
             if (share.rule.covers(path)) {
                 share.count(resource, change);
@@ -275,9 +367,6 @@ public final class ClientLimits {
     /** The connection is closed. */
     public void release() {
         releasePending(Long.MAX_VALUE);
-        for (LimitShare share : shares) {
-            share.release();
-        }
-        shares = NONE;
+        keepOnly(LimitSet.NONE);
     }
 }

@@ -132,6 +132,10 @@ public record LimitRule(
         return fields;
     }
 
+    boolean limits(Resource resource) {
+        return max.containsKey(resource);
+    }
+
     boolean covers(String znode) {
         return path == null || Paths.isIn(znode, path);
     }

@@ -17,30 +17,38 @@ final class LimitShare {
     /** The next request waits until the earlier ones are paid for. */
     private long notBeforeMillis;
 
-    LimitShare(ActiveLimit limit, long nowMillis) {
+    /**
+     * @param cameMillis since when the limit matches the connection
+     */
+    LimitShare(ActiveLimit limit, long cameMillis) {
         this.limit = limit;
         rule = limit.rule();
-        allowance = rule.perSession() ? new Allowance(rule, nowMillis) : limit.shared;
+        allowance = rule.perSession() ? new Allowance(rule, cameMillis) : limit.shared;
         // A new connection must not pass those that wait.
-        charge(0, 0, false, nowMillis);
+        notBeforeMillis =
+                rule.enforced()
+                        ? Math.max(
+                                firstTurn(allowance.requests, cameMillis),
+                                firstTurn(allowance.bytes, cameMillis))
+                        : cameMillis;
     }
 
-    boolean limits(Resource resource) {
-        return rule.max().containsKey(resource);
+    private static long firstTurn(RateBucket bucket, long cameMillis) {
+        return bucket == null ? cameMillis : bucket.firstTurn(cameMillis);
     }
 
-    /** How many of its parts this limit covers. */
-    int requestsOf(RequestClass request) {
-        return limit.subtree.length == 0 ? request.requests() : request.partsIn(limit.subtree);
+    /** The heap that a share takes, with its allowance if that is its own. */
+    static int heapBytes(LimitRule rule) {
+        return rule.perSession() ? 416 : 160;
     }
 
     int ephemeralsOf(RequestClass request) {
-        return limits(Resource.EPHEMERALS) ? request.ephemeralsIn(limit.subtree) : 0;
+        return rule.limits(Resource.EPHEMERALS) ? request.ephemeralsIn(limit.subtree) : 0;
     }
 
     /** Whether a request whose paths are not known yet probably falls under it. */
     boolean isLikely() {
-        return charged || limit.subtree.length == 0;
+        return charged || limit.coversAll();
     }
 
     long notBeforeMillis() {
@@ -48,12 +56,15 @@ final class LimitShare {
     }
 
     void charge(int requests, long bytes, boolean early, long nowMillis) {
+        if (early && notBeforeMillis > nowMillis) {
+            limit.countPassedEarly(requests);
+        }
         boolean keepsDebt = rule.enforced() && !early;
         long paid =
                 Math.max(
                         take(allowance.requests, Resource.REQUESTS, requests, keepsDebt, nowMillis),
                         take(allowance.bytes, Resource.BYTES, bytes, keepsDebt, nowMillis));
-        charged |= requests > 0;
+        charged = true;
         notBeforeMillis = rule.enforced() ? paid : nowMillis;
     }
 
@@ -67,7 +78,8 @@ final class LimitShare {
     }
 
     boolean hasRoom(Resource resource, long more) {
-        return !limits(resource) || allowance.used.get(resource) + more <= rule.max().get(resource);
+        return !rule.limits(resource)
+                || allowance.used.get(resource) + more <= rule.max().get(resource);
     }
 
     /** Counts an excess, and returns whether the limit refuses it. */
@@ -81,15 +93,17 @@ final class LimitShare {
 
     /** Whether the session is still to be counted. */
     boolean lacksSession() {
-        return limits(Resource.SESSIONS) && own.get(Resource.SESSIONS) == 0;
+        return rule.limits(Resource.SESSIONS) && own.get(Resource.SESSIONS) == 0;
     }
 
     synchronized void count(Resource resource, long change) {
-        if (!released && limits(resource)) {
-            own.add(resource, change);
-            allowance.used.add(resource, change);
+        if (!released && rule.limits(resource)) {
+            // What the connection got while the memory had no room for this share is not counted.
+            long counted = Math.max(change, -own.get(resource));
+            own.add(resource, counted);
+            allowance.used.add(resource, counted);
             if (rule.perSession()) {
-                limit.used().add(resource, change);
+                limit.used().add(resource, counted);
             }
         }
     }

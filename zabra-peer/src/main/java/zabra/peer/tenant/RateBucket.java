@@ -11,6 +11,9 @@ final class RateBucket {
     private double tokens;
     private long filledMillis;
 
+    /** When the last debt has begun. */
+    private long debtSinceMillis;
+
     RateBucket(long perSecond, long nowMillis) {
         perMilli = perSecond / 1000.0;
         tokens = perMilli * BURST_MILLIS;
@@ -31,9 +34,26 @@ final class RateBucket {
             filledMillis = nowMillis;
         }
         double left = tokens - Math.min((double) amount, perMilli * COST_MILLIS_MAX);
+        if (tokens >= 0 && left < 0) {
+            debtSinceMillis = filledMillis;
+        }
         if (keepsDebt || tokens >= 0) {
             tokens = left;
         }
-        return left >= 0 ? nowMillis : filledMillis + (long) Math.ceil(-left / perMilli);
+        return left >= 0 ? nowMillis : filledMillis + millisToPay(-left);
+    }
+
+    /**
+     * When a client that came at that time may send its first request. Only a client that came
+     * during the present debt waits, and the time since it came counts as waiting.
+     */
+    synchronized long firstTurn(long cameMillis) {
+        return tokens >= 0 || cameMillis < debtSinceMillis
+                ? cameMillis
+                : Math.min(cameMillis, filledMillis) + millisToPay(-tokens);
+    }
+
+    private long millisToPay(double debt) {
+        return (long) Math.ceil(debt / perMilli);
     }
 }

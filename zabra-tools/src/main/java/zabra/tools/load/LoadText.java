@@ -182,7 +182,11 @@ public record LoadText(int rowsMax, boolean byBytes) {
     }
 
     public List<String> limits(EnsembleLoad.Limits all) {
-        return table(all.limits(), 0, "LIMIT|SERVER|MODE|APPLIES TO|AMOUNTS", LoadText::limit);
+        return table(
+                all.limits(),
+                0,
+                "LIMIT|SERVER|MODE|APPLIES TO|AMOUNTS|SESSIONS|PASSED EARLY",
+                LoadText::limit);
     }
 
     /** The most urgent warnings, each with what to do. */
@@ -379,7 +383,9 @@ public record LoadText(int rowsMax, boolean byBytes) {
                 row.mode(),
                 scope + (row.perSession() ? ", per session" : ""),
                 String.join(
-                        "; ", row.max().keySet().stream().map(key -> amount(row, key)).toList()));
+                        "; ", row.max().keySet().stream().map(key -> amount(row, key)).toList()),
+                row.effect().sessions().map(LoadText::count).orElse("-"),
+                row.effect().passedEarly().map(LoadText::count).orElse("-"));
     }
 
     private static String amount(Reports.Limit limit, String key) {

@@ -83,6 +83,21 @@ final class LoadTextTest {
                 .doesNotContain("/often");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {"'sessions':2,'passedEarly':1500 | 2 +1,500", "'ofAnOlderServer':1 | - +-"})
+    void aLimitShowsItsSessionsAndTheRequestsThatPassedEarly(String fields, String cells)
+            throws IOException {
+        List<String> lines =
+                LoadText.WHOLE.view(
+                        report("{'limits':[{'name':'l','perSession':false," + fields + "}]}"),
+                        View.LIMITS);
+        assertThat(lines.getFirst()).endsWith("SESSIONS  PASSED EARLY");
+        assertThat(lines.getLast()).matches("l .* " + cells);
+    }
+
     @Test
     void ordinaryEndsOfSessionsComeLast() throws IOException {
         List<String> lines =

@@ -64,15 +64,9 @@ export function Limits({ server, query }) {
           [
             ["Name", (limit) => strong("", limit.name)],
             ["Applies to", selectorCell],
-            [
-              "At most",
-              (limit) =>
-                amountCell(
-                  limit,
-                  limits.filter((each) => each.name === limit.name),
-                ),
-            ],
-            ["Mode", (limit) => modeBadge(limit, !result.error)],
+            ["At most", (limit) => amountCell(limit, onServers(limits, limit))],
+            ["Matches", (limit) => matchCell(onServers(limits, limit))],
+            ["Mode", (limit) => modeCell(limit, onServers(limits, limit), !result.error)],
             [
               "",
               (limit) =>
@@ -90,10 +84,34 @@ export function Limits({ server, query }) {
   ];
 }
 
-/** @param {Limit} limit @param {boolean} current whether the last call has succeeded */
-function modeBadge({ mode, warning }, current) {
-  if (warning) return badge("warn", "May match nobody");
-  return mode === "enforce" ? badge(current ? "good" : "plain", "Enforced") : badge("plain", "Only reports");
+/** The rows of all servers for one limit. @param {Limit[]} limits @param {Limit} limit */
+const onServers = (limits, { name }) => limits.filter((each) => each.name === name);
+
+/** @param {Limit[]} rows @param {"sessions" | "passedEarly"} key */
+const sum = (rows, key) => rows.reduce((total, row) => total + (row[key] ?? 0), 0);
+
+/** An older server does not count its sessions. @param {Limit[]} rows */
+const countsSessions = (rows) => rows.every((row) => row.sessions !== undefined);
+
+/** @param {Limit[]} rows */
+function matchCell(rows) {
+  const sessions = sum(rows, "sessions");
+  const early = sum(rows, "passedEarly");
+  const some = countsSessions(rows) ? plural(sessions, "session") : `at least ${plural(sessions, "session")}`;
+  return [
+    div("", sessions === 0 && countsSessions(rows) ? badge("warn", "No session now") : some),
+    early > 0 && div("", badge("warn", `${plural(early, "request")} passed early`)),
+  ];
+}
+
+/** @param {Limit} limit @param {Limit[]} rows @param {boolean} current whether the last call has succeeded */
+function modeCell({ mode, warning }, rows, current) {
+  const works = current && !warning && sum(rows, "sessions") > 0;
+  return div(
+    "row",
+    mode === "enforce" ? badge(works ? "good" : "plain", "Enforced") : badge("plain", "Only reports"),
+    warning && badge("warn", "May match nobody"),
+  );
 }
 
 /** @param {Limit} limit */
@@ -104,15 +122,15 @@ function selectorCell(limit) {
   return [lines, limit.perSession && div("muted", "each session by itself")];
 }
 
-/** @param {Limit} limit @param {Limit[]} onServers */
-function amountCell({ max }, onServers) {
+/** @param {Limit} limit @param {Limit[]} rows */
+function amountCell({ max }, rows) {
   return AMOUNTS.map(
     ([name, unit]) =>
       max[name] !== undefined &&
       div(
         "row",
         `${whole(max[name])} ${unit}`,
-        onServers.map(({ server, used, exceeded }) => [
+        rows.map(({ server, used, exceeded }) => [
           used[name] ? span("muted", `server ${server}: ${whole(used[name])} in use`) : null,
           exceeded[name] ? badge("warn", `server ${server}: exceeded ${plural(exceeded[name], "time")}`) : null,
         ]),

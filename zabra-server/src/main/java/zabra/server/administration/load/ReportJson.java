@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import zabra.admin.reports.Reports;
@@ -86,6 +87,9 @@ public final class ReportJson {
                 max,
                 used,
                 exceeded,
-                LimitReview.warning(rule, exists));
+                new Reports.LimitEffect(
+                        Optional.of(limit.sessions()),
+                        Optional.of(limit.passedEarly()),
+                        LimitReview.warning(rule, exists)));
     }
 }
