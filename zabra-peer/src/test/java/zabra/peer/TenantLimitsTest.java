@@ -239,13 +239,50 @@ final class TenantLimitsTest {
         assertThat(active().passedEarly()).isEqualTo(3);
     }
 
+    /** The client's machine takes the replies, as it does for a frozen process. */
     @Test
-    void theWaitingRequestsOfAFrozenClientDoNotKeepItsSession() {
+    void theWaitingRequestsOfAFrozenClientDoNotKeepItsLock() {
         limit("l path=/a requests=1");
+        ephemeral(ann, "/lock");
+        assertThat(errors(ann)).containsExactly(OK);
         read(ann, "/a", 600);
         pass(56_000);
         assertThat(replies(ann)).hasSize(600);
         assertThat(ann.transport.closed).isTrue();
+        assertThat(server.peer.tree().ephemeralCount()).isZero();
+        // The burst and 22.5 s have let 24 requests run.
+        assertThat(active().passedEarly()).isEqualTo(576);
+    }
+
+    @Test
+    void aLockThatAWaitingRequestTakesEndsWithItsFrozenClient() {
+        limit("l path=/a requests=1");
+        read(ann, "/a", 40);
+        ephemeral(ann, "/lock");
+        read(ann, "/a", 600);
+        pass(40_000);
+        assertThat(server.peer.tree().ephemeralCount()).isOne();
+        pass(33_000);
+        assertThat(server.peer.tree().ephemeralCount()).isZero();
+    }
+
+    @Test
+    void theWaitingRequestsOfAClientThatTakesNoRepliesDoNotKeepItsSession() {
+        limit("l path=/a requests=1");
+        read(ann, "/a", 600);
+        ann.transport.full = true;
+        pass(80_000);
+        assertThat(server.peer.tree().sessions()).doesNotContainKey(ann.sessionId);
+    }
+
+    @Test
+    void aBatchOfAClientThatOnlyReadsItsRepliesKeepsToTheLimit() {
+        limit("l path=/a requests=1");
+        read(ann, "/a", 600);
+        pass(100_500);
+        assertThat(replies(ann)).hasSize(102);
+        assertThat(ann.transport.closed).isFalse();
+        assertThat(active().passedEarly()).isZero();
     }
 
     /** Zabra's client allows 1.8 s for such a request. */

@@ -6,6 +6,7 @@ import zabra.peer.exchange.SharedState;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.load.EndedSessions;
 import zabra.peer.load.RequestClass;
+import zabra.peer.port.Delivery;
 import zabra.peer.tenant.ClientLimits;
 import zabra.peer.tenant.LimitRule;
 import zabra.peer.tenant.Resource;
@@ -40,6 +41,11 @@ final class Admission {
 
     /** Whether no limit applies to the request that was checked last. */
     private boolean exempt;
+
+    /** The output that the client's machine had taken at {@link #readMillis}. */
+    private long readBytes = -1;
+
+    private long readMillis;
 
     Admission(ClientConnection connection, Lane scheduler) {
         this.connection = connection;
@@ -191,10 +197,32 @@ final class Admission {
             // The server cannot see the client's pings.
             return Math.min(timeout / 4, UNSEEN_MILLIS + bytes / UNSEEN_BYTES_PER_MILLI) - silent;
         }
-        // A client without pings leaves after two thirds of its timeout. Each request that runs
-        // renews the session, so all requests of a frozen client must run soon.
-        long sentNothing = lane.nowMillis() - connection.pings.cameMillis();
-        return Math.min(timeout / 2 - silent, timeout * 3L / 4 - sentNothing);
+        // A client without pings leaves after two thirds of its timeout.
+        long patience = timeout / 2 - silent;
+        long frozenMillis = timeout * 3L / 4;
+        long untilFrozen = connection.pings.cameMillis() + frozenMillis - lane.nowMillis();
+        if (untilFrozen > 0) {
+            return Math.min(patience, untilFrozen);
+        }
+        // Each request that runs renews the session, so all requests of a frozen client must run
+        // soon. The machine of a frozen process still takes thousands of short replies, and its
+        // locks must not last that long.
+        return hasEphemerals() || unreadMillis() >= frozenMillis ? 0 : patience;
+    }
+
+    private boolean hasEphemerals() {
+        lane.lockForRead();
+        return connection.isOpen() && shared.tree().ephemeralCount(connection.sessionId()) > 0;
+    }
+
+    /** For how long the client's machine has taken none of the output that waits for it. */
+    private long unreadMillis() {
+        Delivery delivery = connection.output.delivery();
+        if (delivery.state() == Delivery.State.DONE || delivery.confirmedBytes() != readBytes) {
+            readBytes = delivery.confirmedBytes();
+            readMillis = lane.nowMillis();
+        }
+        return lane.nowMillis() - readMillis;
     }
 
     /** Whether the request that was checked last has waited as long as its client can. */
