@@ -20,7 +20,8 @@ import zabra.storage.StoredHistory;
  * sequential znodes, those that it creates and deletes again and again, and all below these.
  *
  * <p>It compares the shapes of paths, in which {@code #} stands for each word that looks like a
- * number or an id: {@code /jobs/job-17} is like {@code /jobs/job-18}.
+ * number or an id: {@code /jobs/job-17} is like {@code /jobs/job-18}. It keeps only a hash of each
+ * shape, so that one pass over a path gives the shapes of all its ancestors.
  */
 public final class Habits {
     private static final int SEQUENCE_DIGITS = 10;
@@ -72,10 +73,10 @@ public final class Habits {
     }
 
     private final String root;
-    private final Map<String, Shape> shapes =
+    private final Map<Long, Shape> shapes =
             new LinkedHashMap<>(16, 0.75f, true) {
                 @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Shape> eldest) {
+                protected boolean removeEldestEntry(Map.Entry<Long, Shape> eldest) {
                     return size() > SHAPES_MAX;
                 }
             };
@@ -141,10 +142,15 @@ public final class Habits {
         if (looksEphemeral(path)) {
             return true;
         }
-        for (String each = path; isBelowRoot(each); each = Paths.parent(each)) {
-            Shape shape = shapes.get(shape(each));
-            if (isSequential(each) || (shape != null && shape.turns == TURNS_MIN)) {
-                return true;
+        if (!isBelowRoot(path)) {
+            return false;
+        }
+        for (Descent each = new Descent(path); each.next(); ) {
+            if (each.end > root.length()) {
+                Shape shape = shapes.get(each.shape);
+                if (isSequential(path, each.end) || (shape != null && shape.turns == TURNS_MIN)) {
+                    return true;
+                }
             }
         }
         return false;
@@ -158,21 +164,33 @@ public final class Habits {
 
     /** The highest sequential znode at or above a path, and below the root; empty without one. */
     String entry(String path) {
-        String entry = "";
-        for (String each = path; isBelowRoot(each); each = Paths.parent(each)) {
-            entry = isSequential(each) ? each : entry;
+        if (isBelowRoot(path)) {
+            for (int end = root.length() + 1; end <= path.length(); end++) {
+                if ((end == path.length() || path.charAt(end) == '/') && isSequential(path, end)) {
+                    return path.substring(0, end);
+                }
+            }
         }
-        return entry;
+        return "";
     }
 
     /**
      * Whether the name ends like a sequence number. One that begins with 1 is more often a time.
      */
     public static boolean isSequential(String path) {
-        int start = path.length() - SEQUENCE_DIGITS;
-        return start > 0
-                && path.charAt(start) == '0'
-                && path.substring(start).chars().allMatch(Habits::isDigit);
+        return isSequential(path, path.length());
+    }
+
+    private static boolean isSequential(String path, int end) {
+        int start = end - SEQUENCE_DIGITS;
+        if (start <= 0 || path.charAt(start) != '0') {
+            return false;
+        }
+        int digit = start;
+        while (digit < end && isDigit(path.charAt(digit))) {
+            digit++;
+        }
+        return digit == end;
     }
 
     /** The number of a sequential znode. */
@@ -184,28 +202,57 @@ public final class Habits {
         return letter >= '0' && letter <= '9';
     }
 
-    private static String shape(String path) {
-        StringBuilder shape = new StringBuilder(path.length());
-        int start = 0;
-        boolean hasDigit = false;
-        boolean isHex = true;
-        for (int i = 0; i <= path.length(); i++) {
-            char letter = i < path.length() ? path.charAt(i) : '/';
-            if (Character.isLetterOrDigit(letter)) {
+    private static long shape(String path) {
+        Descent descent = new Descent(path);
+        long shape = 0;
+        while (descent.next()) {
+            shape = descent.shape;
+        }
+        return shape;
+    }
+
+    /** Goes through the ancestors of a path from the top, and ends with the path itself. */
+    private static final class Descent {
+        private final String path;
+
+        /** The length of the present ancestor's path. */
+        private int end;
+
+        /** The hash of the present ancestor's shape. */
+        private long shape;
+
+        Descent(String path) {
+            this.path = path;
+        }
+
+        boolean next() {
+            if (end == path.length()) {
+                return false;
+            }
+            do {
+                shape = hash(shape, path.charAt(end++));
+                addWord();
+            } while (end < path.length() && path.charAt(end) != '/');
+            return true;
+        }
+
+        private void addWord() {
+            int start = end;
+            long withWord = shape;
+            boolean hasDigit = false;
+            boolean isHex = true;
+            for (; end < path.length() && Character.isLetterOrDigit(path.charAt(end)); end++) {
+                char letter = path.charAt(end);
                 hasDigit |= isDigit(letter);
                 isHex &= Character.digit(letter, 16) >= 0;
-                continue;
+                withWord = hash(withWord, letter);
             }
-            if (hasDigit || (isHex && i - start >= HEX_LENGTH_MIN)) {
-                shape.append('#');
-            } else {
-                shape.append(path, start, i);
-            }
-            shape.append(letter);
-            start = i + 1;
-            hasDigit = false;
-            isHex = true;
+            boolean isId = hasDigit || (isHex && end - start >= HEX_LENGTH_MIN);
+            shape = isId ? hash(shape, '#') : withWord;
         }
-        return shape.toString();
+
+        private static long hash(long before, char letter) {
+            return Long.rotateLeft((before ^ letter) * 0x9E3779B97F4A7C15L, 29);
+        }
     }
 }
