@@ -175,6 +175,25 @@ final class ReloadCommandTest {
     }
 
     @Test
+    void onlyAPasswordInUseNeedsAConfirmationToGo() throws Exception {
+        start(1, JAAS);
+        site.writeJaas("user_alice=new old_password_alice=secret user_bob=unused", "", "");
+        assertExit(0, site.reload(""), "new passwords: alice");
+        try (ZabraClient late = site.logIn("alice", "secret")) {
+            late.sync("/").await();
+            site.writeJaas("user_alice=new old_password_alice=secret", "", "");
+            assertExit(0, site.reload(""), "removed users: bob");
+            site.writeJaas("user_alice=new", "", "");
+            assertExit(
+                    1, site.reload(""), "to confirm  alice is connected", "needs a confirmation");
+            try (ZabraClient again = site.logIn("alice", "secret")) {
+                again.sync("/").await();
+            }
+            assertExit(0, site.reload("", "--yes"), "confirmed   alice is connected");
+        }
+    }
+
+    @Test
     void aRemovedUserIsNamedAndStaysConnected() throws Exception {
         start(1, JAAS);
         try (ZabraClient alice = site.logIn("alice", "secret")) {
@@ -182,8 +201,10 @@ final class ReloadCommandTest {
             assertThat(status()).doesNotContain("capacity-client");
             site.writeJaas("user_bob=new", "", "");
             assertExit(
+                    1, site.reload(""), "to confirm  alice is connected", "needs a confirmation");
+            assertExit(
                     0,
-                    site.reload(""),
+                    site.reload("", "--yes"),
                     "new users: bob",
                     "removed users: alice",
                     "alice is connected with the old login");
@@ -606,6 +627,16 @@ final class ReloadCommandTest {
                         "--server=" + site.servers.address(1),
                         "--client-configuration=" + home + "/client.properties"),
                 "would be no administrator's");
+    }
+
+    @Test
+    void aSuperDigestInUseNeedsAConfirmationToGo() throws Exception {
+        String key = "DigestAuthenticationProvider.superDigest";
+        start(1, key + "=" + InProcessEnsemble.digest("root").replace("digest:", ""));
+        try (ZabraClient root = site.servers.connect(1, "root")) {
+            root.get("/").await();
+            assertExit(1, site.reload(key), "to confirm  root is connected");
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import zabra.network.client.ClientListener;
 import zabra.network.client.Credentials;
@@ -18,6 +19,7 @@ import zabra.server.run.Loggers;
 import zabra.server.selfcheck.capacity.ClientCapacity;
 import zabra.server.serving.start.PresentSettings;
 import zabra.server.serving.start.StartInputs;
+import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.SanAuthProvider;
 import zabra.tree.acl.X509AuthProvider;
 
@@ -133,10 +135,15 @@ public final class ConnectedClients {
                     .ifPresent(used -> {
                         List<SaslProof> lapsed = new ArrayList<>(lapsedLogins(used, after));
                         lapsed.removeAll(lapsedLogins(used, before));
-                        lapsed.forEach(login ->
-                                (losesPrivilege(connection, used, after) ? leaving : staying)
-                                        .computeIfAbsent(login.user(), _ -> new ArrayList<>())
-                                        .add(connection.sessionId()));
+                        Stream.concat(
+                                        lapsed.stream().map(SaslProof::user),
+                                        lapsedSuperUser(connection, before, after).stream())
+                                .forEach(user ->
+                                        (losesPrivilege(connection, used, after)
+                                                        ? leaving
+                                                        : staying)
+                                                .computeIfAbsent(user, _ -> new ArrayList<>())
+                                                .add(connection.sessionId()));
                     });
         }
         List<String> lines = new ArrayList<>();
@@ -151,6 +158,18 @@ public final class ConnectedClients {
                                 + " That client stays, but cannot connect again. To shut it out"
                                 + " now, run zabra session disconnect."));
         return lines.stream().limit(LINES_MAX).toList();
+    }
+
+    /** The user of a {@code superDigest} that the client has used, and that {@code after} lacks. */
+    private static Optional<String> lapsedSuperUser(
+            ClientConnection connection, StartInputs before, StartInputs after) {
+        String digest = before.config().auth().superDigest();
+        return digest.equals(after.config().auth().superDigest())
+                        || !connection
+                                .identities()
+                                .contains(new Id(DigestAuthProvider.SCHEME, digest))
+                ? Optional.empty()
+                : Optional.of(digest.substring(0, digest.indexOf(':')));
     }
 
     private static String connected(String user, List<Long> sessions) {

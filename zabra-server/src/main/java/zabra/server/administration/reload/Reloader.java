@@ -142,12 +142,13 @@ public final class Reloader {
         }
         String expected = plan.confirmation();
         risks.addAll(clients.list(before.config(), next));
+        List<String> leftBehind = connected.usersLeftBehind(before, plan.next());
+        risks.addAll(leftBehind);
         proofs.ifPresent(others -> risks.addAll(others.disconnections(before, plan.next())));
         List<String> warnings = new ArrayList<>(heapWarnings.apply(next));
         warnings.removeAll(heapWarnings.apply(before.config()));
         warnings.addAll(plan.warnings());
         certificateProblem(next).ifPresent(warnings::add);
-        warnings.addAll(connected.usersLeftBehind(before, plan.next()));
         Optional<String> unfinished = Optional.empty();
         if (confirmation.isPresent()) {
             if (!risks.isEmpty() && !confirmation.get().equals(expected)) {
@@ -169,6 +170,7 @@ public final class Reloader {
             plan.changes()
                     .forEach(change -> LOG.info("Reload, {}: {}", change.state(), change.text()));
             warnings.forEach(LOG::warn);
+            leftBehind.forEach(LOG::warn);
             unfinished = apply(plan.next());
         }
         return new Reload(
