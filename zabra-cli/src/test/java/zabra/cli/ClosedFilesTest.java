@@ -107,4 +107,19 @@ final class ClosedFilesTest {
         assertThat(restore.code()).as(restore.err()).isZero();
         assertThat(mode("new/version-2")).endsWith("---");
     }
+
+    @Test
+    void anExportAndTheCopiesOfALogAreClosed() throws Exception {
+        try (ZabraServer _ = ZabraServer.start(config())) {
+            assertThat(Run.of("create", "/a", "--local", file("zoo.cfg")).code()).isZero();
+        }
+        run("export", Run.process("export", "/a", "--from", file("zoo.cfg")));
+        Files.setPosixFilePermissions(
+                Files.copy(home.resolve("log/version-2/log.1"), home.resolve("log.1")),
+                PosixFilePermissions.fromString("rw-r--r--"));
+        run("said", Run.process("log", "--chop", "--zxid", "2", "log.1"));
+        run("said", Run.process("log", "--recover", "--yes", "log.1"));
+        assertThat(List.of(mode("export"), mode("log.1.chopped2"), mode("log.1.fixed")))
+                .containsOnly("rw-r-----");
+    }
 }

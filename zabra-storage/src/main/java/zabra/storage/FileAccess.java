@@ -85,6 +85,11 @@ public final class FileAccess {
         return Files.createDirectory(directory, initialMode(directory, "rwxrwx---"));
     }
 
+    /** The same for an empty file, which must not exist yet. */
+    public static Path createClosedFile(Path file) throws IOException {
+        return Files.createFile(file, initialMode(file, "rw-rw----"));
+    }
+
     /** The mode for a file that is about to be created, if its file system has modes. */
     static FileAttribute<?>[] initialMode(Path file, String permissions) {
         return hasModes(file)

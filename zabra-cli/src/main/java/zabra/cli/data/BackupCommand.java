@@ -103,11 +103,8 @@ public final class BackupCommand extends Subcommand {
             // The summary follows the archive. That harms no zip file, but breaks the decryption.
             refuseTextInArchive();
         }
-        if (out instanceof StandardOutput standard && !standard.closeToOthers()) {
-            warn(
-                    "Other users of this machine may read the archive, because this user cannot"
-                            + " change the mode of its file. Run chmod o= on that file, and set"
-                            + " umask 027 before the next backup");
+        if (out instanceof StandardOutput standard) {
+            standard.closeToOthers(this::warn);
         }
         Instant began = Instant.now();
         ProgressLine progress = ProgressLine.on(report.err(), !report.isJson());

@@ -158,6 +158,7 @@ public final class ExportCommand extends Subcommand {
                     });
         }
         try (StandardOutput out = new StandardOutput()) {
+            out.closeToOthers(report::warn);
             return export.write(new BufferedOutputStream(out, 1 << 16));
         }
     }

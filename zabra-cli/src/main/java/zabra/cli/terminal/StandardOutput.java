@@ -78,18 +78,17 @@ public final class StandardOutput extends OutputStream {
         }
     }
 
-    /**
-     * If the output is a file, leaves that file to its owner and its group. Returns false if other
-     * users keep their permissions.
-     */
-    public boolean closeToOthers() {
+    /** If the output is a file, leaves that file to its owner and its group, or gives a warning. */
+    public void closeToOthers(Consumer<String> warning) {
         try {
             if (Files.isRegularFile(FILE)) {
                 FileAccess.closeToOthers(FILE);
             }
-            return true;
         } catch (IOException notPermitted) {
-            return false;
+            warning.accept(
+                    "Other users of this machine may read the output, because this user cannot"
+                            + " change the mode of its file. Run chmod o= on that file, and set"
+                            + " umask 027 before the next run");
         }
     }
 

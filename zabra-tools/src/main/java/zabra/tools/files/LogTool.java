@@ -10,7 +10,6 @@ import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -18,6 +17,7 @@ import zabra.json.JsonObject;
 import zabra.protocol.JuteReader;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.storage.DurableFiles;
+import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.LogRecords;
 
@@ -139,7 +139,9 @@ public final class LogTool implements AutoCloseable {
             }
         }
         end(count);
-        Files.copy(file, fixed);
+        try (OutputStream copy = Files.newOutputStream(FileAccess.createClosedFile(fixed))) {
+            Files.copy(file, copy);
+        }
         try (RandomAccessFile copy = new RandomAccessFile(fixed.toFile(), "rw")) {
             for (Map.Entry<Long, byte[]> each : checksums.entrySet()) {
                 copy.seek(each.getKey());
@@ -163,7 +165,7 @@ public final class LogTool implements AutoCloseable {
         Path chopped = file.resolveSibling(file.getFileName() + ".chopped" + last);
         long count = 0;
         boolean found = false;
-        OutputStream created = Files.newOutputStream(chopped, StandardOpenOption.CREATE_NEW);
+        OutputStream created = Files.newOutputStream(FileAccess.createClosedFile(chopped));
         try (OutputStream copy = new BufferedOutputStream(created, BUFFER)) {
             LogRecords.begin(copy);
             while (!found && records.next()) {
