@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import picocli.CommandLine;
 import zabra.cli.history.MomentConverter;
 import zabra.cli.launcher.ForegroundServer;
+import zabra.cli.launcher.HiddenArguments;
 import zabra.cli.launcher.StaleCache;
 import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.TerminalWriter;
@@ -26,7 +28,7 @@ public final class Main {
     public static void main(String[] args) {
         // This must come first, because any earlier class may come from a stale cache.
         if (!StaleCache.ranWithout(Main.class, args)) {
-            System.exit(run(args));
+            System.exit(run(HiddenArguments.restore(args)));
         }
     }
 
@@ -46,7 +48,7 @@ public final class Main {
         StandardOutput bytes = new StandardOutput(warning);
         PrintWriter out =
                 new PrintWriter(new BufferedWriter(encoding.writer(bytes, warning)), true);
-        int code = execute(out, err, TerminalWriter.isTerminal(1), args);
+        int code = execute(out, err, TerminalWriter::isTerminal, args);
         out.flush();
         return code == ExitCode.OK && bytes.isLost() ? ExitCode.FAILED : code;
     }
@@ -57,10 +59,10 @@ public final class Main {
      * <p>{@code server zoo.cfg}, the start that is done again and again and that clients wait for,
      * goes past picocli, which reads the options of a command by reflection, and that is slow.
      *
-     * @param terminal whether {@code out} is a terminal
+     * @param terminal whether {@code out} (1) or {@code err} (2) is a terminal
      * @return the exit code
      */
-    static int execute(PrintWriter out, PrintWriter err, boolean terminal, String... args) {
+    static int execute(PrintWriter out, PrintWriter err, IntPredicate terminal, String... args) {
         for (int i = 0; i < args.length; i++) {
             if (args[i].indexOf(TextEncoding.UNDECODED) >= 0) {
                 String message =
@@ -82,17 +84,20 @@ public final class Main {
         CommandLine commandLine = ZabraCommand.line(args);
         commandLine.setOut(out);
         commandLine.setErr(err);
-        if (terminal) {
-            commandLine.setExecutionStrategy(parsed -> {
-                // The help has colours, and no text of clients.
-                Integer helped = CommandLine.executeHelpRequest(parsed);
-                if (helped != null) {
-                    return helped;
-                }
+        commandLine.setExecutionStrategy(parsed -> {
+            // The help has colours, and no text of clients. Without a command, the help follows.
+            Integer helped = CommandLine.executeHelpRequest(parsed);
+            if (helped != null) {
+                return helped;
+            }
+            if (terminal.test(1)) {
                 commandLine.setOut(new TerminalWriter(out));
-                return new CommandLine.RunLast().execute(parsed);
-            });
-        }
+            }
+            if (terminal.test(2) && parsed.hasSubcommand()) {
+                commandLine.setErr(new TerminalWriter(err));
+            }
+            return new CommandLine.RunLast().execute(parsed);
+        });
         CommandLine command = args.length == 0 ? null : commandLine.getSubcommands().get(args[0]);
         return commandLine.execute(
                 command == null ? args : MomentConverter.joinWords(command.getCommandSpec(), args));

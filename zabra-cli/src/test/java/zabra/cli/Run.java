@@ -17,7 +17,10 @@ record Run(int code, String out, String err) {
         StringWriter err = new StringWriter();
         int code =
                 Main.execute(
-                        new PrintWriter(out, true), new PrintWriter(err, true), terminal, args);
+                        new PrintWriter(out, true),
+                        new PrintWriter(err, true),
+                        _ -> terminal,
+                        args);
         return new Run(code, out.toString(), err.toString());
     }
 

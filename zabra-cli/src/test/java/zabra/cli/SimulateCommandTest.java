@@ -111,7 +111,7 @@ class SimulateCommandTest {
         closed.close();
         StringWriter err = new StringWriter();
         String[] command = "simulate search --faults 0 --sample 0".split(" ");
-        assertThat(Main.execute(closed, new PrintWriter(err, true), false, command))
+        assertThat(Main.execute(closed, new PrintWriter(err, true), _ -> false, command))
                 .isEqualTo(ExitCode.FAILED);
         assertThat(err.toString()).contains("the search has stopped");
     }

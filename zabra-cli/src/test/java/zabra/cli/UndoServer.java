@@ -53,13 +53,15 @@ final class UndoServer implements AutoCloseable {
     }
 
     /** {@code ~} is the test's directory, and {@code LIVE} names the server. */
+    String[] words(String line) {
+        return Stream.of(line.split(" ", -1))
+                .map(word ->
+                        word.replace("~", home.toString()).replace("LIVE", "--server=" + address()))
+                .toArray(String[]::new);
+    }
+
     Run run(String line) {
-        return Run.of(
-                Stream.of(line.split(" ", -1))
-                        .map(word ->
-                                word.replace("~", home.toString())
-                                        .replace("LIVE", "--server=" + address()))
-                        .toArray(String[]::new));
+        return Run.of(words(line));
     }
 
     Run run(int code, String line) {

@@ -18,7 +18,7 @@ public final class Printable {
         return escape(text, false);
     }
 
-    /** The text with its tabs and ordinary line breaks. */
+    /** The same, but the text keeps its tabs, its ordinary line breaks and all kinds of spaces. */
     public static String lines(String text) {
         return escape(text, true);
     }
@@ -33,9 +33,9 @@ public final class Printable {
         return "\\u" + HexFormat.of().toHexDigits(c);
     }
 
-    private static boolean isInvisible(int c) {
+    private static boolean isInvisible(int c, boolean keepSpaces) {
         int type = Character.getType(c);
-        return (type == Character.SPACE_SEPARATOR && c != ' ')
+        return (type == Character.SPACE_SEPARATOR && c != ' ' && !keepSpaces)
                 || type == Character.FORMAT
                 || type == Character.SURROGATE;
     }
@@ -46,9 +46,8 @@ public final class Printable {
         for (int i = 0; i < text.length(); ) {
             int c = text.codePointAt(i);
             int end = i + Character.charCount(c);
-            if (keepLines
-                    ? isControl(c) && c != '\n' && c != '\t' && !text.startsWith("\r\n", i)
-                    : isControl(c) || isInvisible(c)) {
+            boolean stays = keepLines && (c == '\n' || c == '\t' || text.startsWith("\r\n", i));
+            if (!stays && (isControl(c) || isInvisible(c, keepLines))) {
                 if (out == null) {
                     out = new StringBuilder();
                 }

@@ -22,6 +22,11 @@ class PrintableTest {
     }
 
     @Test
+    void linesKeepSpacesAndHideNoOtherCharacter() {
+        assertThat(Printable.lines("/a\u202eb\u202f\n")).isEqualTo("/a\\u202eb\u202f\n");
+    }
+
+    @Test
     void aLineHidesNoCharacter() {
         assertThat(Printable.line("/a\u202eb\u00a0\udb40\udc41 \u00fc\ud83d\ude00"))
                 .isEqualTo("/a\\u202eb\\u00a0\\udb40\\udc41 \u00fc\ud83d\ude00");

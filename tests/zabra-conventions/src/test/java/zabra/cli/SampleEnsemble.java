@@ -89,7 +89,7 @@ final class SampleEnsemble implements AutoCloseable {
                                 word.replace("SERVER", "127.0.0.1:" + ports.get(2))
                                         .replace("~", home.toString()))
                         .toArray(String[]::new);
-        int code = Main.execute(writer, writer, false, words);
+        int code = Main.execute(writer, writer, _ -> false, words);
         assertThat(code).as("%s: %s", line, output).isEqualTo(exitCode);
         return output.toString();
     }

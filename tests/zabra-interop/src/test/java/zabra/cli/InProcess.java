@@ -13,7 +13,7 @@ public record InProcess(int code, String output) {
     public static InProcess run(List<String> arguments) {
         StringWriter output = new StringWriter();
         PrintWriter both = new PrintWriter(output, true);
-        int code = Main.execute(both, both, false, arguments.toArray(String[]::new));
+        int code = Main.execute(both, both, _ -> false, arguments.toArray(String[]::new));
         return new InProcess(code, output.toString());
     }
 }

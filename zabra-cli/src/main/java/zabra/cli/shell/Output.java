@@ -31,7 +31,7 @@ final class Output {
     Output(PrintWriter out, PrintWriter err, boolean json, boolean attended, boolean coloured) {
         this.attended = attended;
         this.out = out;
-        this.err = err;
+        this.err = TerminalWriter.forCodes(err);
         this.json = json;
         this.coloured = coloured;
     }

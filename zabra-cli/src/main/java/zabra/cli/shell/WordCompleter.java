@@ -10,6 +10,7 @@ import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import zabra.client.Children;
 import zabra.protocol.Paths;
+import zabra.protocol.Printable;
 
 /** Completes commands, their options, and paths. */
 final class WordCompleter implements Completer {
@@ -65,6 +66,6 @@ final class WordCompleter implements Completer {
     }
 
     private static Candidate part(String text) {
-        return new Candidate(text, text, null, null, null, null, false);
+        return new Candidate(text, Printable.line(text), null, null, null, null, false);
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import zabra.protocol.Printable;
 import zabra.protocol.text.Sizes;
 
 /**
@@ -29,12 +30,13 @@ public final class ProgressLine {
      * @param wanted false for a command that was told to be quiet
      */
     public static ProgressLine on(PrintWriter err, boolean wanted) {
-        return new ProgressLine(err, wanted && TerminalWriter.isTerminal(2));
+        return new ProgressLine(
+                TerminalWriter.forCodes(err), wanted && TerminalWriter.isTerminal(2));
     }
 
     public void show(String text) {
         if (shown) {
-            err.print("\r\u001b[K" + text);
+            err.print("\r\u001b[K" + Printable.line(text));
             err.flush();
         }
     }

@@ -9,13 +9,21 @@ import zabra.protocol.Printable;
 import zabra.storage.Processes;
 
 /**
- * The standard output of a command, if that is a terminal. It escapes control characters except
- * tabs and line breaks, because commands print what other clients wrote. Pipes and files get the
- * text unchanged.
+ * The standard output or the standard error of a command, if that is a terminal. It escapes
+ * invisible characters, and control characters except tabs and line breaks, because commands print
+ * what other clients wrote. Pipes and files get the text unchanged.
  */
 public final class TerminalWriter extends PrintWriter {
+    private final PrintWriter terminal;
+
     public TerminalWriter(PrintWriter terminal) {
         super(terminal, true);
+        this.terminal = terminal;
+    }
+
+    /** Where a command prints its own escape codes. The caller escapes the text between them. */
+    public static PrintWriter forCodes(PrintWriter out) {
+        return out instanceof TerminalWriter writer ? writer.terminal : out;
     }
 
     /** Whether standard output (1) or standard error (2) is a terminal. */
