@@ -3,6 +3,7 @@ package zabra.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,10 +21,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
 import zabra.client.recipes.Grant;
 import zabra.client.recipes.Lock;
 import zabra.fixtures.OwnPorts;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
 import zabra.server.ZabraServer;
 
 /** Runs {@code bin/zabra lock} with real commands and signals. */
@@ -145,6 +150,47 @@ final class LockCommandTest {
     void withoutALocaleTheArgumentsMayBeUtf8() throws Exception {
         String inner = "bin/zabra lock /b -s " + address() + " -- echo $(printf '\\303\\274')";
         assertThat(lock("--", "sh", "-c", inner).end()).isEqualTo(new Run(0, "ü\n", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--auth digest:ann:hid*den", "--auth=digest:ann:hid*den"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the test reads /proc")
+    void aPasswordIsNotInTheProcessListAndNotInTheCommand(String option) throws Exception {
+        client.addAuth("digest", "ann:hid*den".getBytes(StandardCharsets.UTF_8)).await();
+        List<Acl> owned = List.of(new Acl(Acl.ALL, new Id("auth", "")));
+        client.create("/locks", null, CreateMode.PERSISTENT, owned).await();
+        List<String> words = new ArrayList<>(List.of(option.split(" ", -1)));
+        words.addAll(List.of("--", "sh", "-c", "cat /proc/$PPID/cmdline; env"));
+        Run run = lock(words.toArray(String[]::new)).end();
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(run.out())
+                .contains("zabra.cli.Main", "ZABRA_LOCK_TOKEN=")
+                .doesNotContain("hid*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--auth other:hidden",
+                "addauth digest ann:hidden",
+                "--set ssl.keyStore.password=hidden",
+                "--set=DigestAuthenticationProvider.superDigest=super:hidden"
+            })
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the test reads /proc")
+    void aHiddenArgumentArrivesUnchanged(String secret) throws Exception {
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                "--",
+                                "sh",
+                                "-c",
+                                "echo \"$*\"; cat /proc/$PPID/cmdline",
+                                "sh",
+                                "***"));
+        words.addAll(List.of(secret.split(" ", -1)));
+        assertThat(lock(words.toArray(String[]::new)).end().out())
+                .startsWith("*** " + secret + "\n")
+                .containsOnlyOnce("hidden");
     }
 
     @Test

@@ -71,8 +71,9 @@ public final class ConnectionOptions {
             names = "--auth",
             paramLabel = "SCHEME:SECRET",
             description =
-                    "Log in, for example with digest:super:PASSWORD. Other users of this machine"
-                            + " can see the password in the list of processes.")
+                    "Log in, for example with digest:super:PASSWORD. bin/zabra takes the password"
+                            + " out of the list of processes, but other users can see it there"
+                            + " during the start.")
     private List<String> auth = new ArrayList<>();
 
     @Option(

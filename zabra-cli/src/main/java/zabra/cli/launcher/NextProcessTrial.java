@@ -31,7 +31,10 @@ public final class NextProcessTrial {
         PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
         Optional<String> problem = ServerJars.findDamaged().or(NextProcessTrial::flagProblem);
         problem.ifPresent(text -> err.println("zabra: " + text));
-        boolean starts = problem.isEmpty() && (args.length < 2 || reads(Path.of(args[1]), err));
+        boolean starts =
+                problem.isEmpty()
+                        && (args.length < 2
+                                || reads(Path.of(HiddenArguments.restore(args)[1]), err));
         System.exit(starts ? 0 : ServerExit.INVALID.number());
     }
 
