@@ -195,8 +195,14 @@ final class RecoveryCommandsTest {
                             Moment.END, new Replay(false, _ -> {}, _ -> {}), Scratch.in(home));
             for (Merge merge :
                     List.of(
-                            new Undo(client, past, "/app", rules, _ -> {}),
-                            new Import(client, home.resolve("export"), null, rules, _ -> {}))) {
+                            new Undo(client, List.of(), past, "/app", rules, _ -> {}),
+                            new Import(
+                                    client,
+                                    List.of(),
+                                    home.resolve("export"),
+                                    null,
+                                    rules,
+                                    _ -> {}))) {
                 merge.plan(new Plan(1));
                 client.set("/app", BINARY, -1).await();
                 assertThatThrownBy(() -> merge.apply(_ -> {}))
@@ -210,7 +216,7 @@ final class RecoveryCommandsTest {
     void aZnodeThatIsDeletedAfterThePlanDoesNotComeBack() throws Exception {
         run(0, "export /app --from ~/data -o ~/export");
         MergeRules rules = new MergeRules(false, false, true);
-        Merge merge = new Import(client, home.resolve("export"), null, rules, _ -> {});
+        Merge merge = new Import(client, List.of(), home.resolve("export"), null, rules, _ -> {});
         merge.plan(new Plan(1));
         client.delete("/app/binary", -1).await();
         assertThatThrownBy(() -> merge.apply(_ -> {}))

@@ -53,6 +53,7 @@ final class UndoRestoreTest extends UndoFixture {
                 TakeBack slow =
                         new TakeBack(
                                 app,
+                                List.of(),
                                 new TakeBack.Past(root, mistake, tree, changes, files, false),
                                 new MergeRules(false, false, true),
                                 _ -> {});
@@ -197,5 +198,21 @@ final class UndoRestoreTest extends UndoFixture {
         run(0, "import ~/full LIVE --yes --no-sequences");
         assertThat(run(0, "import ~/full LIVE --yes").err()).contains("a quota forbids");
         assertThat(names()).containsExactly("", "/a", "/b");
+    }
+
+    @Test
+    void aDryRunWithoutTheRightShowsThePlanAndTheRefusal() throws Exception {
+        create(app, "", "/a");
+        run(0, "export @ --from ~/zoo.cfg -o ~/refused");
+        delete(app, "/a");
+        app.setAcl(root, Acl.READABLE, -1).await();
+        for (String command : List.of("import ~/refused", "undo @ ~/zoo.cfg")) {
+            Run text = run(1, command + " LIVE --dry-run");
+            assertThat(text.out()).contains("create: 1\n    " + root + "/a\n");
+            assertThat(text.err()).contains("would refuse " + root + "/a: an ACL forbids");
+            assertThat(run(1, command + " LIVE --dry-run --json").out())
+                    .hasLineCount(1)
+                    .contains("\"error\":\"NOAUTH\"", "\"plan\":{\"create\":{\"count\":1");
+        }
     }
 }

@@ -133,6 +133,10 @@ public record Node(
         return new Node(path, otherData, otherAcl, kind, ttlMillis, otherSequence, revision);
     }
 
+    public Node in(Revision other) {
+        return new Node(path, data, acl, kind, ttlMillis, sequence, other);
+    }
+
     public Node at(String other) {
         return new Node(other, data, acl, kind, ttlMillis, sequence, revision);
     }

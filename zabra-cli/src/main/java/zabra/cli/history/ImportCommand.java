@@ -75,7 +75,13 @@ public final class ImportCommand extends Subcommand {
                 .run(client -> {
                     Import work =
                             new Import(
-                                    client, export, name, target, merge.rules(), report::progress);
+                                    client,
+                                    connection.credentials(),
+                                    export,
+                                    name,
+                                    target,
+                                    merge.rules(),
+                                    report::progress);
                     Plan plan = merge.plan(work, servers, false, report);
                     work.notes().forEach(report::say);
                     JsonObject json = new JsonObject().put("notes", work.notes());

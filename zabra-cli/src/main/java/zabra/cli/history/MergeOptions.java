@@ -17,6 +17,7 @@ import zabra.tools.recovery.RuleChange;
 import zabra.tools.subtree.Merge;
 import zabra.tools.subtree.MergeRules;
 import zabra.tools.subtree.Plan;
+import zabra.tools.subtree.RefusedPlanException;
 import zabra.tools.subtree.Step;
 
 /** The options and the output that undo and import share. */
@@ -45,7 +46,8 @@ final class MergeOptions {
                     "Raise a parent's sequence number to the stored one if at most this many are"
                             + " missing ("
                             + MergeRules.SEQUENCES_MAX
-                            + "). Each costs a create and a delete.")
+                            + "). Each costs a create and a delete. An import refuses if the sum"
+                            + " for all parents is higher.")
     private long sequencesMax = MergeRules.SEQUENCES_MAX;
 
     @Option(names = "--dry-run", description = "Show the plan, and change nothing.")
@@ -90,10 +92,14 @@ final class MergeOptions {
             throw report.usage("--sequences-max must not be negative");
         }
         Plan plan = new Plan(verbose ? Integer.MAX_VALUE : EXAMPLES, values);
-        merge.plan(plan);
-        plan.warnings().forEach(report::warn);
-        report.say("Plan for " + servers + ":");
-        plan.lines().forEach(line -> report.say("  " + line));
+        try {
+            merge.plan(plan);
+        } catch (RefusedPlanException e) {
+            say(plan, servers, report);
+            report.addToFailure("plan", plan.json());
+            throw e;
+        }
+        say(plan, servers, report);
         if (plan.writes()) {
             report.say(
                     "A client cannot restore zxids, times and versions. The znodes get new ones,"
@@ -102,6 +108,12 @@ final class MergeOptions {
             report.say("  nothing is left to write");
         }
         return plan;
+    }
+
+    private static void say(Plan plan, String servers, Report report) {
+        plan.warnings().forEach(report::warn);
+        report.say("Plan for " + servers + ":");
+        plan.lines().forEach(line -> report.say("  " + line));
     }
 
     /** Says which access rules cover the written znodes. No merge changes the rules. */

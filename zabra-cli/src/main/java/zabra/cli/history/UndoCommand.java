@@ -86,7 +86,14 @@ public final class UndoCommand extends Subcommand {
         PastTree<SortedTree> past = source.treeAt(at, report);
         return merge(
                 servers,
-                client -> new Undo(client, past, subtree.path(), merge.rules(), report::progress),
+                client ->
+                        new Undo(
+                                client,
+                                connection.credentials(),
+                                past,
+                                subtree.path(),
+                                merge.rules(),
+                                report::progress),
                 new JsonObject().put("moment", past.point().json()),
                 0);
     }
@@ -117,7 +124,12 @@ public final class UndoCommand extends Subcommand {
                         if (!place.isOfLocalServer()) {
                             SameEnsemble.check(client, tree);
                         }
-                        return new TakeBack(client, past, merge.rules(), report::progress);
+                        return new TakeBack(
+                                client,
+                                connection.credentials(),
+                                past,
+                                merge.rules(),
+                                report::progress);
                     },
                     found.json().put("moment", tree.point().json()),
                     choice.isSession() ? 0 : found.text().account().staying());

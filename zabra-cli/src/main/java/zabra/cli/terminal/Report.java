@@ -6,7 +6,9 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -31,6 +33,8 @@ public final class Report implements AutoCloseable {
 
     /** Null unless the command prints its results in blocks. */
     private PrintWriter blocks;
+
+    private final Map<String, JsonObject> failureFields = new LinkedHashMap<>();
 
     public boolean isJson() {
         return json;
@@ -106,6 +110,17 @@ public final class Report implements AutoCloseable {
         if (json) {
             out().println(object);
         }
+    }
+
+    /** Adds a field to the JSON of the failure that follows. */
+    public void addToFailure(String name, JsonObject value) {
+        failureFields.put(name, value);
+    }
+
+    JsonObject json(Failure failure) {
+        JsonObject object = failure.json();
+        failureFields.forEach(object::put);
+        return object;
     }
 
     /** Prints the result on standard error, because standard output has the data. */

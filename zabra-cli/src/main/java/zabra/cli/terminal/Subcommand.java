@@ -57,6 +57,6 @@ public abstract class Subcommand implements Callable<Integer> {
 
     /** For a failure before the options are read. */
     public final void printJson(Failure failure) {
-        (printsData() ? report.err() : report.out()).println(failure.json());
+        (printsData() ? report.err() : report.out()).println(report.json(failure));
     }
 }

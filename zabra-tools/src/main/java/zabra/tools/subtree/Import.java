@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import zabra.admin.export.Node;
 import zabra.client.ZabraClient;
 import zabra.protocol.Paths;
+import zabra.tools.connect.Credential;
 import zabra.tools.history.Scratch;
 
 /**
@@ -16,6 +17,7 @@ import zabra.tools.history.Scratch;
  */
 public final class Import implements Merge {
     private final ZabraClient client;
+    private final List<Credential> logins;
     private final Path file;
     private final String name;
     private final String target;
@@ -30,22 +32,25 @@ public final class Import implements Merge {
     /** {@code target} is the new path of the root; null to keep it. */
     public Import(
             ZabraClient client,
+            List<Credential> logins,
             Path file,
             String target,
             MergeRules rules,
             Consumer<String> progress) {
-        this(client, file, file.toString(), target, rules, progress);
+        this(client, logins, file, file.toString(), target, rules, progress);
     }
 
     /** The same for a temporary copy. Messages call it {@code name}. */
     public Import(
             ZabraClient client,
+            List<Credential> logins,
             Path file,
             String name,
             String target,
             MergeRules rules,
             Consumer<String> progress) {
         this.client = client;
+        this.logins = logins;
         this.name = name;
         this.file = file;
         this.target = target;
@@ -58,8 +63,14 @@ public final class Import implements Merge {
         export =
                 CheckedExport.of(
                         file, name, Scratch.in(Path.of(System.getProperty("java.io.tmpdir"))));
-        Trial trial = new Trial(client, shown.record(plan));
-        export.read(nodes -> steps(nodes, trial, progress));
+        Rights rights = Rights.of(client, logins);
+        Trial trial = new Trial(client, rights, shown.record(plan));
+        export.read(nodes -> steps(nodes, rights, trial, progress));
+        if (plan.raised() > rules.sequencesMax()) {
+            throw new RefusedPlanException(
+                    "the import would raise sequence numbers by %d in all, and --sequences-max allows %d. Each number costs a create and a delete in the servers' logs. Give --sequences-max %1$d, or --no-sequences"
+                            .formatted(plan.raised(), rules.sequencesMax()));
+        }
         trial.finish();
         if (!export.isInstant()) {
             notes.add(
@@ -81,14 +92,14 @@ public final class Import implements Merge {
     @Override
     public void apply(Consumer<String> warnings) throws IOException, InterruptedException {
         StepWriter writer = new StepWriter(client, progress, warnings);
-        export.read(nodes -> steps(nodes, shown.guard(writer), _ -> {}));
+        Rights rights = Rights.of(client, logins);
+        export.read(nodes -> steps(nodes, rights, shown.guard(writer), _ -> {}));
         writer.finish();
     }
 
-    private void steps(Nodes nodes, Step.Visitor visitor, Consumer<String> report)
+    private void steps(Nodes nodes, Rights rights, Step.Visitor visitor, Consumer<String> report)
             throws IOException, InterruptedException {
         String root = target == null ? export.root() : target;
-        Rights rights = Rights.of(client);
         Nodes live = new LiveNodes(client, root, "");
         if (!root.equals(Paths.ROOT) && client.exists(Paths.parent(root)).await().isEmpty()) {
             throw new IOException(Paths.parent(root) + " does not exist. Create it first");

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
  */
 public interface Merge {
     /**
-     * Compares the source with the ensemble, and changes nothing. Fails if the server would refuse
-     * a write.
+     * Compares the source with the ensemble, and changes nothing.
+     *
+     * @throws RefusedPlanException for example if the server would refuse a write
      */
     void plan(Plan plan) throws IOException, InterruptedException;
 

@@ -6,7 +6,8 @@ package zabra.tools.subtree;
  * @param overwrite replace data and ACLs that differ
  * @param delete delete znodes that the source does not have
  * @param sequences raise the sequence numbers of parents to the stored ones
- * @param sequencesMax a parent that lacks more numbers only rises above its restored children
+ * @param sequencesMax a parent that lacks more numbers only rises above its restored children. An
+ *     import refuses to raise more numbers in all
  */
 public record MergeRules(boolean overwrite, boolean delete, boolean sequences, long sequencesMax) {
     /** Each number costs a create and a delete, and about 100 bytes of log. */

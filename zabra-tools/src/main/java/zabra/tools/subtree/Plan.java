@@ -77,6 +77,11 @@ public final class Plan implements Step.Visitor {
         return counts.getOrDefault(action, 0L);
     }
 
+    /** The sum by which the sequence numbers rise. */
+    long raised() {
+        return raised;
+    }
+
     /** The number of writes, without those that only raise a sequence number. */
     public long changes() {
         return counts.keySet().stream()

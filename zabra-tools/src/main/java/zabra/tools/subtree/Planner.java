@@ -1,6 +1,8 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import zabra.admin.export.Node;
 import zabra.protocol.Acl;
@@ -25,7 +27,7 @@ final class Planner {
     private static final class Parent {
         private final Parent parent;
         private final Node wanted;
-        private final Node live;
+        private Node live;
         private long sequence;
         private long sequenceNeeded;
         private boolean exists;
@@ -33,6 +35,7 @@ final class Planner {
         private boolean blocked;
         private boolean hasEphemerals;
         private boolean keepsChildren;
+        private boolean narrowed;
 
         /** The step that sets the ACL after the children; null without one. */
         private Action lastAcl;
@@ -119,11 +122,21 @@ final class Planner {
      */
     private void create(Parent self, boolean getsChildren)
             throws IOException, InterruptedException {
-        if (self.exists) {
-            return;
+        Deque<Parent> missing = new ArrayDeque<>();
+        for (Parent each = self; each != null && !each.exists; each = each.parent) {
+            missing.push(each);
         }
+        while (!missing.isEmpty()) {
+            createAlone(missing.pop(), getsChildren || !missing.isEmpty());
+        }
+    }
+
+    private void createAlone(Parent self, boolean getsChildren)
+            throws IOException, InterruptedException {
         if (self.parent != null) {
-            create(self.parent, true);
+            if (self.parent.lastAcl == Action.SET_ACL) {
+                narrow(self.parent);
+            }
             self.parent.sequence++;
         }
         count(self);
@@ -152,13 +165,41 @@ final class Planner {
             return;
         }
         if (!sameData) {
+            narrow(self);
             step(Action.SET_DATA, self);
         }
-        if (!sameAcl && rights.mayWriteChildren(self.wanted.acl())) {
-            step(Action.SET_ACL, self);
-        } else if (!sameAcl) {
-            self.lastAcl = Action.SET_ACL;
+        if (sameAcl) {
+            return;
         }
+        // A wider ACL waits, so that it shows no child that is about to be deleted.
+        boolean waits =
+                rules.delete()
+                        && Rights.hidesMore(self.live.acl(), self.wanted.acl())
+                        && mayWriteChildrenNow(self);
+        if (waits || !rights.mayWriteChildren(self.wanted.acl())) {
+            self.lastAcl = Action.SET_ACL;
+        } else {
+            step(Action.SET_ACL, self);
+        }
+    }
+
+    /**
+     * Shuts out those who must not see the new data or children. No request changes both the data
+     * and the ACL, and the wanted ACL could show the old data to others, or lock this session out.
+     */
+    private void narrow(Parent self) throws IOException, InterruptedException {
+        Node live = self.live;
+        if (self.narrowed || !Rights.hidesMore(self.wanted.acl(), live.acl())) {
+            return;
+        }
+        List<Acl> acl = rights.narrowed(live.acl(), self.wanted.acl());
+        steps.visit(new Step(Action.NARROW_ACL, live.with(live.data(), acl, 0), live, 0));
+        self.narrowed = true;
+        Node.Revision old = live.revision();
+        self.live =
+                live.in(
+                        new Node.Revision(
+                                old.mzxid(), old.pzxid(), old.version(), old.aversion() + 1));
     }
 
     /** A new sequential child must come after this one. */
@@ -232,8 +273,13 @@ final class Planner {
         if (self.live == null) {
             return rights.mayWriteChildren(acl) || rights.isReadOnly(acl);
         }
-        return rights.mayWriteChildren(
-                rules.overwrite() && self.lastAcl == null ? acl : self.live.acl());
+        return rules.overwrite() && self.lastAcl == null
+                ? rights.mayWriteChildren(acl)
+                : mayWriteChildrenNow(self);
+    }
+
+    private boolean mayWriteChildrenNow(Parent self) {
+        return self.narrowed || rights.mayWriteChildren(self.live.acl());
     }
 
     private void step(Action action, Parent self) throws IOException, InterruptedException {

@@ -184,13 +184,13 @@ final class Reversal {
     private void enterChanged(ZnodeHistory history, Node live)
             throws IOException, InterruptedException {
         Node original = original(history);
-        boolean open = Rights.isStillOpen(live, original);
+        boolean unfinished = Rights.isStillOpen(live, original) || Rights.isNarrowed(live.acl());
         Slice data =
                 history.dataTouched && (rules.overwrite() || history.ownsData(live))
                         ? original.data()
                         : live.data();
         List<Acl> acl =
-                history.aclTouched && (rules.overwrite() || history.ownsAcl(live) || open)
+                history.aclTouched && (rules.overwrite() || history.ownsAcl(live) || unfinished)
                         ? original.acl()
                         : live.acl();
         Node wanted = live.with(data, acl, history.takenSequence);

@@ -22,6 +22,7 @@ public record Step(Action action, Node wanted, Node live, long amount, boolean o
     /** What happens to the znode. */
     public enum Action {
         CREATE("create"),
+        NARROW_ACL("narrow the ACL while the znode changes"),
         SET_DATA("overwrite the data"),
         SET_ACL("overwrite the ACL"),
         DELETE("delete"),
@@ -51,7 +52,7 @@ public record Step(Action action, Node wanted, Node live, long amount, boolean o
         }
 
         boolean destroys() {
-            return this == SET_DATA || this == SET_ACL || this == DELETE;
+            return this == NARROW_ACL || this == SET_DATA || this == SET_ACL || this == DELETE;
         }
 
         boolean writes() {
@@ -80,7 +81,8 @@ public record Step(Action action, Node wanted, Node live, long amount, boolean o
             case CLOSE_ACL -> ZnodeValue.aclDifference(null, next);
             case CREATE, DELETE, KEEP_CHANGED, KEEP_NEWER, SKIP_LATER ->
                     ZnodeValue.difference(path(), present, next);
-            case RAISE_SEQUENCE,
+            case NARROW_ACL,
+                    RAISE_SEQUENCE,
                     KEEP_SEQUENCE,
                     KEEP_ADDED,
                     KEEP_DELETED,

@@ -29,7 +29,7 @@ import zabra.protocol.Paths;
  *
  * <p>A multi cannot set an ACL. So the ACLs wait until the multi of the same steps has succeeded,
  * and are then sent together. If the ACL of a znode waits, a write of that znode or its child goes
- * into the next multi.
+ * into the next multi. The narrowed ACLs are sent together, too, but before the multi.
  */
 final class StepWriter implements Step.Visitor {
     static final int OPERATIONS_MAX = 1000;
@@ -50,6 +50,9 @@ final class StepWriter implements Step.Visitor {
     private List<Operation> batch = new ArrayList<>();
     private List<Operation> sent = List.of();
     private Reply<?> reply;
+
+    /** The steps that set an ACL before {@link #batch}, by their paths. */
+    private final SequencedMap<String, Step> narrowings = new LinkedHashMap<>();
 
     /** The steps that set an ACL after {@link #batch}, by their paths. */
     private final SequencedMap<String, Step> acls = new LinkedHashMap<>();
@@ -95,7 +98,8 @@ final class StepWriter implements Step.Visitor {
                             new Operation.SetData(
                                     path, wanted.bytes(), step.live().revision().version()));
             case DELETE -> add(0, new Operation.Delete(path, step.live().revision().version()));
-            case SET_ACL, CLOSE_ACL -> addAcl(step);
+            case NARROW_ACL -> addAcl(step, narrowings);
+            case SET_ACL, CLOSE_ACL -> addAcl(step, acls);
             case RAISE_SEQUENCE -> {
                 // Each create raises the number. No reader sees a child that the same multi
                 // deletes.
@@ -151,7 +155,12 @@ final class StepWriter implements Step.Visitor {
     }
 
     private boolean isFull(long moreBytes) {
-        return batch.size() + acls.size() >= OPERATIONS_MAX || bytes + moreBytes > BYTES_MAX;
+        return isFull(narrowings.size() + batch.size() + acls.size(), bytes + moreBytes);
+    }
+
+    /** Whether the next write must wait for another multi. {@code bytes} includes that write. */
+    static boolean isFull(int operations, long bytes) {
+        return operations >= OPERATIONS_MAX || bytes > BYTES_MAX;
     }
 
     private boolean isGoverned(String path) {
@@ -159,19 +168,23 @@ final class StepWriter implements Step.Visitor {
                 || (!path.equals(Paths.ROOT) && acls.containsKey(Paths.parent(path)));
     }
 
-    private void addAcl(Step step) throws IOException, InterruptedException {
+    private void addAcl(Step step, Map<String, Step> waiting)
+            throws IOException, InterruptedException {
         long more = HeapBytes.ofAcl(step.wanted().acl()) + size(step.path());
         // Sends the ACLs of the descendants first, because this ACL may lock this user out.
         if (isFull(more)
                 || (!acls.isEmpty() && Paths.isIn(acls.lastEntry().getKey(), step.path()))) {
             send();
         }
-        acls.put(step.path(), step);
+        waiting.put(step.path(), step);
         bytes += more;
     }
 
     private void send() throws IOException, InterruptedException {
         await();
+        if (!narrowings.isEmpty()) {
+            setAcls(narrowings);
+        }
         if (!batch.isEmpty()) {
             sent = batch;
             reply = client.multi(sent);
@@ -180,18 +193,18 @@ final class StepWriter implements Step.Visitor {
         bytes = 0;
         if (!acls.isEmpty()) {
             await();
-            setAcls();
+            setAcls(acls);
         }
     }
 
     /** Waits for all replies, so that the count of the writes is right after a failure. */
-    private void setAcls() throws IOException, InterruptedException {
+    private void setAcls(Map<String, Step> steps) throws IOException, InterruptedException {
         Map<String, Reply<?>> replies = new LinkedHashMap<>();
-        acls.forEach((path, step) -> {
+        steps.forEach((path, step) -> {
             int aversion = step.live() == null ? 0 : step.live().revision().aversion();
             replies.put(path, client.setAcl(path, step.wanted().acl(), aversion));
         });
-        acls.clear();
+        steps.clear();
         SequencedMap<String, ClientException> failures = new LinkedHashMap<>();
         for (Map.Entry<String, Reply<?>> each : replies.entrySet()) {
             try {

@@ -2,6 +2,7 @@ package zabra.tools.subtree;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
 import zabra.admin.export.Node;
 import zabra.client.ZabraClient;
 import zabra.protocol.Paths;
+import zabra.tools.connect.Credential;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
@@ -37,14 +39,21 @@ public final class TakeBack implements PastMerge {
             boolean hasChosenEnd) {}
 
     private final ZabraClient client;
+    private final List<Credential> logins;
     private final Past past;
     private final MergeRules rules;
     private final Consumer<String> progress;
     private final ShownSteps shown = new ShownSteps();
     private Leftovers leftovers = new Leftovers();
 
-    public TakeBack(ZabraClient client, Past past, MergeRules rules, Consumer<String> progress) {
+    public TakeBack(
+            ZabraClient client,
+            List<Credential> logins,
+            Past past,
+            MergeRules rules,
+            Consumer<String> progress) {
         this.client = client;
+        this.logins = logins;
         this.past = past;
         this.rules = rules;
         this.progress = progress;
@@ -53,10 +62,11 @@ public final class TakeBack implements PastMerge {
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
         FilesEnd end = new FilesEnd(past);
-        Trial trial = new Trial(client, shown.record(plan));
-        steps(trial, end::compare);
-        trial.finish();
+        Rights rights = Rights.of(client, logins);
+        Trial trial = new Trial(client, rights, shown.record(plan));
+        steps(rights, trial, end::compare);
         end.warning().ifPresent(plan::warn);
+        trial.finish();
     }
 
     @Override
@@ -71,7 +81,7 @@ public final class TakeBack implements PastMerge {
         if (!rules.overwrite()) {
             writer.skipExisting(path -> leftovers.add(Leftovers.Reason.JUST_CREATED, path));
         }
-        steps(shown.guard(writer), (_, _) -> {});
+        steps(Rights.of(client, logins), shown.guard(writer), (_, _) -> {});
         writer.finish();
     }
 
@@ -84,10 +94,10 @@ public final class TakeBack implements PastMerge {
         void accept(ZnodeHistory history, Node live) throws IOException;
     }
 
-    private void steps(Step.Visitor visitor, Check check) throws IOException, InterruptedException {
+    private void steps(Rights rights, Step.Visitor visitor, Check check)
+            throws IOException, InterruptedException {
         leftovers = new Leftovers();
-        Reversal reversal =
-                new Reversal(past.mistake(), rules, Rights.of(client), visitor, leftovers);
+        Reversal reversal = new Reversal(past.mistake(), rules, rights, visitor, leftovers);
         Histories histories = new Histories();
         SequencedMap<String, ZnodeHistory> ancestors = new LinkedHashMap<>();
         ZnodeHistory history = histories.next();

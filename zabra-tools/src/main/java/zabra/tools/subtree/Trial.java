@@ -1,10 +1,10 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import zabra.admin.export.Node;
 import zabra.admin.export.NodeJson;
@@ -16,14 +16,16 @@ import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Paths;
-import zabra.tools.subtree.Step.Action;
 
 /**
  * Asks the server whether it would take the steps of a plan, and changes nothing. It sends the
  * writes in multis whose last operations must fail, so the server names the first write that it
- * refuses. Each multi begins with the planned ancestors of its znodes. One thread.
+ * refuses. Each multi has the planned ancestors of its znodes. One thread.
+ *
+ * <p>A server logs the writes of a failed multi. So no write has real data or a real password hash.
  */
 final class Trial implements Step.Visitor {
     /** A znode has this version only after four billion changes. */
@@ -32,21 +34,38 @@ final class Trial implements Step.Visitor {
     /** The bytes of a check in a multi, without its path. */
     private static final int CHECK_BYTES = 17;
 
+    private static final int TRIED_MAX = 10_000;
+
     /**
      * @param getsRight whether the plan first changes the ACL of the parent, which no multi can do
      */
     private record Write(Operation operation, boolean getsRight) {}
 
-    /** A znode that the plan creates. {@code create} is null if the plan only changes the ACL. */
-    private record Ancestor(String path, Write create) {}
+    /** A server gives the same answer to all creates that agree in these. */
+    private record Sort(
+            String parent, List<Acl> acl, Node.Kind kind, long ttlMillis, boolean hasData) {}
+
+    /**
+     * A znode that the plan creates.
+     *
+     * @param create null if the plan only changes the ACL
+     * @param bytes of this create and of those above it
+     */
+    private record Ancestor(String path, Write create, long bytes) {}
 
     private record AclTrial(String path, List<Acl> acl, Reply<?> reply) {}
 
     private final ZabraClient client;
+    private final Rights rights;
     private final Step.Visitor plan;
-    private final Deque<Ancestor> ancestors = new ArrayDeque<>();
+    private final List<Ancestor> ancestors = new ArrayList<>();
+    private final Set<Sort> tried = new HashSet<>();
     private final List<Write> batch = new ArrayList<>();
+    private final LongestMulti longest = new LongestMulti();
     private long bytes;
+
+    /** How many of the first ancestors the batch has. */
+    private int ancestorsInBatch;
 
     /** The setAcl requests that wait for their replies. A multi cannot set an ACL. */
     private final List<AclTrial> acls = new ArrayList<>();
@@ -56,32 +75,42 @@ final class Trial implements Step.Visitor {
      */
     private boolean mayHaveRoom;
 
-    /** The largest write that needs a multi of its own; null without one. */
-    private Step largest;
+    /** The first refusal; null without one. The later steps only complete the plan. */
+    private RefusedPlanException refusal;
 
     /** Passes each step on to {@code plan}. */
-    Trial(ZabraClient client, Step.Visitor plan) {
+    Trial(ZabraClient client, Rights rights, Step.Visitor plan) {
         this.client = client;
+        this.rights = rights;
         this.plan = plan;
     }
 
     @Override
     public void visit(Step step) throws IOException, InterruptedException {
         plan.visit(step);
-        if (!step.action().writes()) {
-            return;
+        if (refusal == null && step.action().writes()) {
+            try {
+                attempt(step);
+            } catch (RefusedPlanException e) {
+                refusal = e;
+            }
         }
+    }
+
+    private void attempt(Step step) throws RefusedPlanException, InterruptedException {
         String path = step.path();
         while (!ancestors.isEmpty() && !Paths.isIn(path, ancestors.getLast().path())) {
             ancestors.removeLast();
         }
+        ancestorsInBatch = Math.min(ancestorsInBatch, ancestors.size());
         switch (step.action()) {
             case CREATE -> create(step);
-            case SET_DATA ->
-                    add(
-                            StepWriter.size(step.wanted()),
-                            new Operation.SetData(path, data(step), ZabraClient.ANY_VERSION));
+            case SET_DATA -> {
+                longest.add(step);
+                add(0, new Operation.SetData(path, null, ZabraClient.ANY_VERSION));
+            }
             case DELETE -> add(0, new Operation.Delete(path, ZabraClient.ANY_VERSION));
+            case NARROW_ACL -> narrow(step);
             case SET_ACL, CLOSE_ACL -> setAcl(step);
             case RAISE_SEQUENCE -> raiseSequence(step);
             default -> throw new IllegalStateException("no trial for " + step.action());
@@ -89,27 +118,72 @@ final class Trial implements Step.Visitor {
     }
 
     /** Returns if the server would take all steps. */
-    void finish() throws IOException, InterruptedException {
+    void finish() throws RefusedPlanException, InterruptedException {
+        if (refusal != null) {
+            throw refusal;
+        }
         awaitAcls();
         send();
         // The first loss of the connection may have another cause.
-        if (largest != null && !takesSize(largest) && !takesSize(largest)) {
-            throw new IOException(
-                    "the server would refuse %s: it closes the connection when it gets these %d bytes of data. Raise jute.maxbuffer on the servers. Nothing was changed"
-                            .formatted(largest.path(), dataLength(largest)));
+        if (longest.path() != null && !takesLongest() && !takesLongest()) {
+            throw new RefusedPlanException(
+                    "the server would refuse %s: it closes the connection when it gets a request of %d bytes. Raise jute.maxbuffer on the servers"
+                            .formatted(longest.path(), longest.bytes()));
         }
     }
 
-    private void create(Step step) throws IOException, InterruptedException {
+    private void create(Step step) throws RefusedPlanException, InterruptedException {
+        longest.add(step);
         Node node = step.wanted();
+        String path = node.path();
+        int length = node.data() == null ? 0 : node.data().length();
+        if (tried.size() == TRIED_MAX) {
+            tried.clear();
+        }
         CreateMode mode = StepWriter.mode(node);
-        add(StepWriter.size(node), new Operation.Create(node.path(), data(step), mode, node.acl()));
-        Write withoutData = write(new Operation.Create(node.path(), null, mode, node.acl()));
-        ancestors.addLast(new Ancestor(node.path(), withoutData));
+        List<Acl> acl = rights.withoutHashes(node.acl());
+        boolean isSent = false;
+        if (tried.add(
+                new Sort(
+                        Paths.parent(path),
+                        node.acl(),
+                        node.kind(),
+                        node.ttlMillis(),
+                        length > 0))) {
+            // The zeros meet a full quota. Many of them could make the request too long.
+            byte[] zeros = new byte[Math.min(length, StepWriter.BYTES_MAX / 2)];
+            isSent =
+                    add(
+                            zeros.length + HeapBytes.ofAcl(acl),
+                            new Operation.Create(path, zeros, mode, acl));
+        }
+        addAncestor(
+                path,
+                write(new Operation.Create(path, null, mode, acl)),
+                StepWriter.size(path) + HeapBytes.ofAcl(acl));
+        ancestorsInBatch += isSent ? 1 : 0;
+    }
+
+    private void addAncestor(String path, Write create, long ownBytes) {
+        ancestors.add(new Ancestor(path, create, ancestorBytes(ancestors.size()) + ownBytes));
+    }
+
+    /** The bytes of the first ancestors. */
+    private long ancestorBytes(int count) {
+        return count == 0 ? 0 : ancestors.get(count - 1).bytes();
+    }
+
+    private void narrow(Step step) throws RefusedPlanException, InterruptedException {
+        if (!rights.mayDoAll(step.wanted().acl())) {
+            throw new RefusedPlanException(
+                    "without a login, this command cannot hide the new content of %s from other clients at its address. Use --auth-file with the owner or the super user, or --local"
+                            .formatted(step.path()));
+        }
+        setAcl(step);
     }
 
     /** The writer skips an optional step that the server refuses. */
-    private void raiseSequence(Step step) throws IOException, InterruptedException {
+    private void raiseSequence(Step step) throws RefusedPlanException, InterruptedException {
         if (!step.optional()) {
             String child = Paths.child(step.path(), StepWriter.SEQUENCE_CHILD);
             add(
@@ -120,23 +194,19 @@ final class Trial implements Step.Visitor {
     }
 
     /** The create of a new znode has already tried all entries of its ACL. */
-    private void setAcl(Step step) throws IOException, InterruptedException {
+    private void setAcl(Step step) throws RefusedPlanException, InterruptedException {
         if (step.live() == null) {
             return;
         }
         if (acls.size() == StepWriter.OPERATIONS_MAX) {
             awaitAcls();
         }
-        Node wanted = step.wanted();
-        acls.add(
-                new AclTrial(
-                        step.path(),
-                        wanted.acl(),
-                        client.setAcl(step.path(), wanted.acl(), WRONG_VERSION)));
-        ancestors.addLast(new Ancestor(step.path(), null));
+        List<Acl> acl = rights.withoutHashes(step.wanted().acl());
+        acls.add(new AclTrial(step.path(), acl, client.setAcl(step.path(), acl, WRONG_VERSION)));
+        addAncestor(step.path(), null, 0);
     }
 
-    private void awaitAcls() throws IOException, InterruptedException {
+    private void awaitAcls() throws RefusedPlanException, InterruptedException {
         for (AclTrial each : acls) {
             try {
                 each.reply().await();
@@ -149,20 +219,9 @@ final class Trial implements Step.Visitor {
         acls.clear();
     }
 
-    /** Leaves out large data, because the other operations could make its request too long. */
-    private byte[] data(Step step) {
-        if (StepWriter.size(step.wanted()) <= StepWriter.BYTES_MAX) {
-            return step.wanted().bytes();
-        }
-        if (largest == null || requestBytes(step) > requestBytes(largest)) {
-            largest = step;
-        }
-        return null;
-    }
-
     private Write write(Operation operation) {
         String path = operation.path();
-        Ancestor nearest = ancestors.peekLast();
+        Ancestor nearest = ancestors.isEmpty() ? null : ancestors.getLast();
         return new Write(
                 operation,
                 nearest != null
@@ -170,32 +229,31 @@ final class Trial implements Step.Visitor {
                         && nearest.path().equals(Paths.parent(path)));
     }
 
-    private void add(long contentBytes, Operation... together)
-            throws IOException, InterruptedException {
-        long more = contentBytes + together.length * StepWriter.size(together[0].path());
-        if (batch.size() >= StepWriter.OPERATIONS_MAX || bytes + more > StepWriter.BYTES_MAX) {
+    /** Returns false if the ancestors would fill the request. The write then stays untried. */
+    private boolean add(long contentBytes, Operation... together)
+            throws RefusedPlanException, InterruptedException {
+        long above = ancestorBytes(ancestors.size());
+        if (above > StepWriter.BYTES_MAX / 2) {
+            return false;
+        }
+        long more = above + contentBytes + together.length * StepWriter.size(together[0].path());
+        if (StepWriter.isFull(batch.size(), bytes + more - ancestorBytes(ancestorsInBatch))) {
             send();
         }
-        if (batch.isEmpty()) {
-            addAncestors();
+        bytes += more - ancestorBytes(ancestorsInBatch);
+        for (Ancestor ancestor : ancestors.subList(ancestorsInBatch, ancestors.size())) {
+            if (ancestor.create() != null) {
+                batch.add(ancestor.create());
+            }
         }
+        ancestorsInBatch = ancestors.size();
         for (Operation operation : together) {
             batch.add(write(operation));
         }
-        bytes += more;
+        return true;
     }
 
-    /** Leaves out the ancestors that would fill the request. Their descendants stay untried. */
-    private void addAncestors() {
-        for (Ancestor ancestor : ancestors) {
-            if (ancestor.create() != null && bytes < StepWriter.BYTES_MAX / 2) {
-                batch.add(ancestor.create());
-                bytes += StepWriter.size(ancestor.path());
-            }
-        }
-    }
-
-    private void send() throws IOException, InterruptedException {
+    private void send() throws RefusedPlanException, InterruptedException {
         mayHaveRoom |=
                 batch.stream().anyMatch(each -> !(each.operation() instanceof Operation.Create));
         while (!batch.isEmpty()) {
@@ -219,10 +277,11 @@ final class Trial implements Step.Visitor {
             }
         }
         bytes = 0;
+        ancestorsInBatch = 0;
     }
 
     /** Removes a write that fails only in a trial, or throws the refusal. */
-    private void skip(MultiException e) throws IOException {
+    private void skip(MultiException e) throws RefusedPlanException {
         Write write = batch.get(e.index());
         String path = write.operation().path();
         ErrorCode code = e.code();
@@ -241,9 +300,9 @@ final class Trial implements Step.Visitor {
     }
 
     /** Sends a request of the real length. A server closes the connection if that is too long. */
-    private boolean takesSize(Step step) throws IOException, InterruptedException {
-        String path = step.path();
-        long filling = requestBytes(step) - CHECK_BYTES - 2L * JuteWriter.utf8Length(path);
+    private boolean takesLongest() throws RefusedPlanException, InterruptedException {
+        String path = longest.path();
+        long filling = longest.bytes() - CHECK_BYTES - 2L * JuteWriter.utf8Length(path);
         try {
             client.multi(
                             List.of(
@@ -264,34 +323,17 @@ final class Trial implements Step.Visitor {
         }
     }
 
-    /** The bytes of the path, the data and the ACL in the real request. */
-    private static long requestBytes(Step step) {
-        JuteWriter acl = new JuteWriter();
-        if (step.action() == Action.CREATE) {
-            Acl.writeList(acl, step.wanted().acl());
-        }
-        return (long) JuteWriter.utf8Length(step.path()) + dataLength(step) + acl.position();
-    }
-
-    private static int dataLength(Step step) {
-        return step.wanted().data() == null ? 0 : step.wanted().data().length();
-    }
-
-    private static IOException refusal(String path, List<Acl> acl, ClientException e) {
+    private static RefusedPlanException refusal(String path, List<Acl> acl, ClientException e) {
         if (e.code() == ErrorCode.CONNECTIONLOSS) {
-            return new IOException(
-                    "the connection was lost while the plan tried %s. Nothing was changed. If that happens again, raise jute.maxbuffer on the servers"
+            return new RefusedPlanException(
+                    "the connection was lost while the plan tried %s. If that happens again, raise jute.maxbuffer on the servers"
                             .formatted(path),
                     e);
         }
         String entries =
-                acl.stream()
-                        .map(entry ->
-                                NodeJson.entry(entry)
-                                        .replaceFirst("^(digest:[^:]*:).*(?=:)", "$1x"))
-                        .collect(Collectors.joining(", ", " with ", ""));
-        return new IOException(
-                "the server would refuse %s%s: %s. Nothing was changed"
+                acl.stream().map(NodeJson::entry).collect(Collectors.joining(", ", " with ", ""));
+        return new RefusedPlanException(
+                "the server would refuse %s%s: %s"
                         .formatted(
                                 path,
                                 e.code() == ErrorCode.INVALIDACL ? entries : "",

@@ -1,8 +1,10 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 import zabra.client.ZabraClient;
+import zabra.tools.connect.Credential;
 import zabra.tools.history.Habits;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
@@ -10,6 +12,7 @@ import zabra.tools.history.SortedTree;
 /** Puts a subtree of a past tree back. It changes only what its plan has shown. */
 public final class Undo implements PastMerge {
     private final ZabraClient client;
+    private final List<Credential> logins;
     private final PastTree<SortedTree> past;
     private final String root;
     private final MergeRules rules;
@@ -19,11 +22,13 @@ public final class Undo implements PastMerge {
 
     public Undo(
             ZabraClient client,
+            List<Credential> logins,
             PastTree<SortedTree> past,
             String root,
             MergeRules rules,
             Consumer<String> progress) {
         this.client = client;
+        this.logins = logins;
         this.past = past;
         this.root = root;
         this.rules = rules;
@@ -32,8 +37,9 @@ public final class Undo implements PastMerge {
 
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
-        Trial trial = new Trial(client, shown.record(plan));
-        steps(trial);
+        Rights rights = Rights.of(client, logins);
+        Trial trial = new Trial(client, rights, shown.record(plan));
+        steps(rights, trial);
         trial.finish();
     }
 
@@ -41,7 +47,7 @@ public final class Undo implements PastMerge {
     @Override
     public void apply(Consumer<String> warnings) throws IOException, InterruptedException {
         StepWriter writer = new StepWriter(client, progress, warnings);
-        steps(shown.guard(writer));
+        steps(Rights.of(client, logins), shown.guard(writer));
         writer.finish();
     }
 
@@ -62,13 +68,14 @@ public final class Undo implements PastMerge {
         }
     }
 
-    private void steps(Step.Visitor visitor) throws IOException, InterruptedException {
+    private void steps(Rights rights, Step.Visitor visitor)
+            throws IOException, InterruptedException {
         PastNodes subtree = PastNodes.ofExisting(past, root);
         leftovers = new Leftovers();
         Planner planner =
                 new Planner(
                         rules,
-                        Rights.of(client),
+                        rights,
                         step -> {
                             countLeftover(step);
                             visitor.visit(step);

@@ -204,7 +204,10 @@ final class ZnodeHistory {
             aclTouched |= own;
             ownAversion = own ? change.number() : -1;
         }
-        if (!own && without != null && !replaced) {
+        // An interrupted undo leaves an ACL that nobody wants to keep.
+        boolean temporary =
+                change.kind() != SortedChanges.Kind.SET && Rights.isNarrowed(change.acl());
+        if (!own && without != null && !replaced && !temporary) {
             without = changed(without, change);
         }
     }

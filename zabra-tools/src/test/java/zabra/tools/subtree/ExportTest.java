@@ -87,7 +87,12 @@ final class ExportTest {
     private Merge planImport(byte[] export, String target) throws Exception {
         Merge merge =
                 new Import(
-                        client, Files.write(home.resolve("import"), export), target, ALL, _ -> {});
+                        client,
+                        List.of(),
+                        Files.write(home.resolve("import"), export),
+                        target,
+                        ALL,
+                        _ -> {});
         merge.plan(new Plan(0));
         return merge;
     }

@@ -63,9 +63,10 @@ final class MergeModelTest {
                 }
             }
         }
-        // These need a read-only ACL or an accident: see UndoRestoreTest.
+        // These need other ACLs or an accident: see HiddenDataTest and UndoRestoreTest.
         assertThat(EnumSet.complementOf(EnumSet.copyOf(planned)))
                 .containsExactly(
+                        Step.Action.NARROW_ACL,
                         Step.Action.CLOSE_ACL,
                         Step.Action.KEEP_DELETED,
                         Step.Action.KEEP_NEWER,
@@ -164,7 +165,7 @@ final class MergeModelTest {
 
         private Merge merge(PastTree<SortedTree> past) throws Exception {
             if ((seed & 8) == 0) {
-                return new Undo(client, past, root, rules, _ -> {});
+                return new Undo(client, List.of(), past, root, rules, _ -> {});
             }
             Path file = home.resolve("export" + seed);
             if (!Files.exists(file)) {
@@ -172,7 +173,7 @@ final class MergeModelTest {
                     Export.ofPast(past, root, _ -> {}).write(out);
                 }
             }
-            return new Import(client, file, null, rules, _ -> {});
+            return new Import(client, List.of(), file, null, rules, _ -> {});
         }
 
         private Map<String, Value> expected() {

@@ -76,6 +76,26 @@ final class StepWriterTest {
     }
 
     @Test
+    void manyNarrowedAclsTakeOneRoundTripBeforeTheData() throws Exception {
+        for (int i = 0; i < 300; i++) {
+            client.create("/p/" + i, null).await();
+            writer.visit(step(Action.NARROW_ACL, "/p/" + i));
+            writer.visit(step(Action.SET_DATA, "/p/" + i));
+        }
+        writer.finish();
+        assertThat(roundTrips).containsExactly("Made 300 writes", "Made 600 writes");
+    }
+
+    @Test
+    void noDataIsWrittenAfterTheNarrowingHasFailed() throws Exception {
+        Step narrow = step(Action.NARROW_ACL, "/p");
+        Step data = step(Action.SET_DATA, "/p");
+        client.setAcl("/p", Acl.OPEN, ZabraClient.ANY_VERSION).await();
+        assertThatIOException().isThrownBy(() -> write(narrow, data));
+        assertThat(client.get("/p").await().data()).isNull();
+    }
+
+    @Test
     void noChildIsWrittenAfterTheAclOfItsParentHasFailed() throws Exception {
         client.create("/p/child", null).await();
         Step child = step(Action.SET_DATA, "/p/child");

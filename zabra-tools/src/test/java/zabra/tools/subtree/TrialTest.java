@@ -1,9 +1,11 @@
 package zabra.tools.subtree;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,11 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.admin.export.NodeJson;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.tools.connect.Credential;
 import zabra.tools.connect.TestServer;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
@@ -26,15 +30,18 @@ import zabra.tools.history.Replay;
 import zabra.tools.history.Scratch;
 import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
+import zabra.tree.acl.DigestAuthProvider;
 
 /** A plan fails if the server would refuse one of its writes, and only then. */
 final class TrialTest {
-    private static final MergeRules ALL = new MergeRules(true, true, true);
     private static final String OPEN = "world:anyone:cdrwa";
 
     @TempDir Path home;
     private TestServer server;
     private ZabraClient client;
+    private final List<Credential> logins = new ArrayList<>();
+    private MergeRules rules = new MergeRules(true, true, true);
+    private Plan plan;
     private final List<String> lines = new ArrayList<>();
 
     @BeforeEach
@@ -65,6 +72,19 @@ final class TrialTest {
         }
     }
 
+    private void logIn(String secret) throws InterruptedException {
+        logins.add(new Credential("digest", secret));
+        logins.getLast().addTo(client).await();
+    }
+
+    private static String owned(String secret) {
+        return "digest:" + DigestAuthProvider.digest("SHA1", secret) + ":cdrwa";
+    }
+
+    private String log() throws IOException {
+        return Files.readString(home.resolve("data/version-2/log.1"), ISO_8859_1);
+    }
+
     private Merge plan() throws Exception {
         String text =
                 "{\"format\":\"zabra-export\",\"version\":1,\"root\":\"/shop\"}\n%s\n{\"end\":true,\"znodes\":%d,\"crc32c\":\"edited\"}"
@@ -72,11 +92,13 @@ final class TrialTest {
         Merge merge =
                 new Import(
                         client,
+                        logins,
                         Files.writeString(home.resolve("export"), text),
                         null,
-                        ALL,
+                        rules,
                         _ -> {});
-        merge.plan(new Plan(0));
+        plan = new Plan(0);
+        merge.plan(plan);
         return merge;
     }
 
@@ -199,7 +221,13 @@ final class TrialTest {
             client.delete("/shop/a", -1).await();
             client.setAcl("/shop", Acl.READABLE, -1).await();
             Undo undo =
-                    new Undo(client, past, "/shop", new MergeRules(false, false, true), _ -> {});
+                    new Undo(
+                            client,
+                            List.of(),
+                            past,
+                            "/shop",
+                            new MergeRules(false, false, true),
+                            _ -> {});
             assertThatIOException()
                     .isThrownBy(() -> undo.plan(new Plan(0)))
                     .withMessageContaining("refuse /shop/a: an ACL forbids");
@@ -217,5 +245,87 @@ final class TrialTest {
                 .isThrownBy(() -> merge.apply(_ -> {}))
                 .withMessageContaining("stopped at /shop/a")
                 .withMessageNotContaining("Run the command again");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLogGetsNoDataAndNoHash(boolean refused) throws Exception {
+        logIn("ann:one");
+        create("/shop", Acl.ALL);
+        add("/shop", "secret-set", owned("ann:one"), "persistent");
+        add("/shop/a", "secret-created", owned("ann:one"), "persistent");
+        add("/shop/a/b", owned("bob:two"));
+        add("/shop/fixed", "world:anyone:r");
+        add("/shop/fixed/c", OPEN);
+        if (refused) {
+            add("/shop/z", "world:everyone:r");
+            assertRefused("/shop/z");
+        } else {
+            plan();
+        }
+        assertThat(log())
+                .contains("/shop/a/b", "/shop/fixed/c")
+                .doesNotContain("secret", "ann:", DigestAuthProvider.digest("SHA1", "bob:two"));
+    }
+
+    @Test
+    void anotherPasswordOfTheSameUserIsRefused() throws Exception {
+        logIn("ann:staging");
+        add("/shop", owned("ann:production"));
+        add("/shop/a", OPEN);
+        assertRefused("refuse /shop/a: an ACL forbids");
+    }
+
+    @Test
+    void oneCreateStandsForItsSiblings() throws Exception {
+        add("/shop", OPEN);
+        addMany("/shop");
+        plan();
+        assertThat(log()).contains("/shop/n0").doesNotContain("/shop/n1");
+    }
+
+    @Test
+    void aParentThatWasNotTriedStillGuardsItsChildren() {
+        add("/shop", OPEN);
+        add("/shop/a", "ip:192.0.2.1:cdrwa");
+        add("/shop/b", "ip:192.0.2.1:cdrwa");
+        add("/shop/b/c", OPEN);
+        assertRefused("refuse /shop/b/c: an ACL forbids");
+    }
+
+    @Test
+    void manySmallZnodesMeetALowLimitOfRequests() throws Exception {
+        server.close();
+        server = TestServer.start(home.resolve("small"), "jute.maxbuffer=20000");
+        client = server.client();
+        add("/shop", OPEN);
+        addMany("/shop");
+        assertRefused("jute.maxbuffer");
+    }
+
+    @Test
+    void thePlanGoesOnAfterARefusal() throws Exception {
+        create("/shop", Acl.READ);
+        add("/shop", "world:anyone:r");
+        for (int i = 0; i < 2 * StepWriter.OPERATIONS_MAX; i++) {
+            add("/shop/n" + i, OPEN);
+            add("/shop/n" + i + "/child", OPEN);
+        }
+        assertRefused("refuse /shop/n0: an ACL forbids");
+        assertThat(plan.count(Step.Action.CREATE)).isEqualTo(lines.size() - 1);
+    }
+
+    @Test
+    void theSumOfTheSequenceNumbersHasALimit() throws Exception {
+        add("/shop", OPEN);
+        for (String parent : List.of("/shop/a", "/shop/b")) {
+            add(parent, OPEN);
+            lines.add(lines.removeLast().replace("}", ",\"sequence\":60}"));
+        }
+        rules = new MergeRules(true, true, true, 119);
+        assertRefused("by 120 in all", "--sequences-max allows 119");
+        rules = new MergeRules(true, true, true, 120);
+        plan().apply(_ -> {});
+        assertThat(client.get("/shop/b").await().stat().cversion()).isEqualTo(120);
     }
 }

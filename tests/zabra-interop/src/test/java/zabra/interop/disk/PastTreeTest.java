@@ -143,7 +143,14 @@ final class PastTreeTest {
     private void assertUndoLeadsTo(PastTree<SortedTree> past, ServerProcess server, Source source)
             throws Exception {
         try (ZabraClient client = ZabraClient.to(server.connectString()).connect()) {
-            Undo undo = new Undo(client, past, "/t", new MergeRules(true, true, true), _ -> {});
+            Undo undo =
+                    new Undo(
+                            client,
+                            List.of(),
+                            past,
+                            "/t",
+                            new MergeRules(true, true, true),
+                            _ -> {});
             undo.plan(new Plan(1));
             undo.apply(_ -> {});
             Map<String, Value> now =
