@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +17,7 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 import zabra.protocol.RequestHeader;
 
-/** A client that knows a session's password ends only the locks that it could delete anyway. */
+/** A client that knows a session's password ends only locks that it could change anyway. */
 final class ProtectedLocksTest {
     private static final int TIMEOUT = 20 * Members.TICK;
     private static final int SHORT_TIMEOUT = 2 * Members.TICK;
@@ -32,19 +33,38 @@ final class ProtectedLocksTest {
     }
 
     private PeerHarness.Client lock(Members.One server, List<Acl> parentAcl) {
+        return lock(server, parentAcl, Acl.OPEN);
+    }
+
+    private PeerHarness.Client lock(Members.One server, List<Acl> parentAcl, List<Acl> lockAcl) {
         PeerHarness.Client owner = members.connect(server, null, TIMEOUT);
         logIn(owner);
-        owner.request(
-                1,
-                OpCode.CREATE,
-                out -> {
-                    Acl.writeList(out.writeString("/locks").writeBuffer(null), parentAcl);
-                    out.writeInt(0);
-                });
-        owner.request(2, OpCode.CREATE, PeerHarness.createBody("/locks/a", "", EPHEMERAL));
+        create(owner, "/locks", parentAcl, 0);
+        create(owner, "/locks/a", lockAcl, EPHEMERAL);
         members.settle();
         assertThat(owner.errors()).containsOnly(ErrorCode.OK);
         return owner;
+    }
+
+    private static void create(PeerHarness.Client client, String path, List<Acl> acl, int flags) {
+        client.request(
+                1,
+                OpCode.CREATE,
+                out -> {
+                    Acl.writeList(out.writeString(path).writeBuffer(null), acl);
+                    out.writeInt(flags);
+                });
+    }
+
+    /** With ZooKeeper's letters. Without letters, that user gets no entry. */
+    private static List<Acl> acl(String everybody, String owner) {
+        return Stream.of(entry(everybody, Id.ANYONE), entry(owner, new Id("auth", "")))
+                .filter(entry -> entry.perms() != 0)
+                .toList();
+    }
+
+    private static Acl entry(String letters, Id id) {
+        return new Acl(letters.chars().map(letter -> 1 << "rwcda".indexOf(letter)).sum(), id);
     }
 
     private static void logIn(PeerHarness.Client client) {
@@ -78,7 +98,7 @@ final class ProtectedLocksTest {
         close(stranger, xid);
         assertThat(holdsLock(owner)).isTrue();
         assertThat(stranger.transport.closed).isTrue();
-        assertThat(stranger.frames()).isEmpty();
+        assertThat(stranger.errors()).containsExactly(ErrorCode.NOAUTH);
 
         members.leader().harness.peer.resign();
         members.settle();
@@ -126,13 +146,48 @@ final class ProtectedLocksTest {
         assertThat(holdsLock(owner)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        // The parent's ACL and the lock's, each for everybody and the owner. Then who may close.
+        "rwcda, '',    rwcda, '',    everybody",
+        "rwcda, '',    '',    rwcda, everybody",
+        "ra,    c,     '',    rwcda, everybody",
+        "rc,    '',    rwcda, '',    everybody",
+        "rc,    '',    ra,    '',    everybody",
+        "'',    rwcda, '',    rwcda, owner",
+        "r,     rwcda, rwcda, '',    owner",
+        "r,     rwcda, r,     '',    owner",
+        "r,     c,     rwcda, '',    owner",
+        "rc,    '',    '',    rwcda, owner",
+        "rc,    '',    r,     rwcda, owner",
+        "rwc,   '',    r,     w,     owner",
+        "rc,    d,     r,     '',    owner",
+        "rc,    '',    r,     '',    nobody"
+    })
+    void theAclsDecideWhoMayCloseAfterAReturn(
+            String parentAll, String parentOwner, String lockAll, String lockOwner, String who) {
+        PeerHarness.Client owner =
+                lock(server("leader"), acl(parentAll, parentOwner), acl(lockAll, lockOwner));
+        close(members.connect(server("follower"), owner, SHORT_TIMEOUT), 1);
+        assertThat(holdsLock(owner)).isEqualTo(!who.equals("everybody"));
+        if (holdsLock(owner)) {
+            assertThat(members.leader().harness.peer.tree().sessions())
+                    .containsEntry(owner.sessionId, TIMEOUT);
+            PeerHarness.Client returned = members.connect(server("other"), owner, TIMEOUT);
+            logIn(returned);
+            close(returned, 1);
+            assertThat(holdsLock(owner)).isEqualTo(who.equals("nobody"));
+        }
+    }
+
     @Test
     void anOwnerThatHasLostItsLoginWorksOnAndItsSessionExpires() {
         PeerHarness.Client owner = lock(server("leader"), ONLY_THE_CREATOR);
         PeerHarness.Client returned = members.connect(server("follower"), owner, TIMEOUT);
         returned.create(1, "/open", "");
         close(returned, 2);
-        assertThat(returned.errors()).containsExactly(ErrorCode.OK);
+        assertThat(returned.errors()).containsExactly(ErrorCode.OK, ErrorCode.NOAUTH);
+        assertThat(returned.transport.closed).isTrue();
         assertThat(holdsLock(owner)).isTrue();
         members.pass(TIMEOUT + 3 * Members.TICK);
         assertThat(holdsLock(owner)).isFalse();

@@ -14,8 +14,6 @@ import zabra.tree.ZnodeView;
  * the tree.
  */
 public final class SessionOwners {
-    private static final int RIGHTS = Acl.CREATE | Acl.DELETE | Acl.ADMIN;
-
     /** A session with more ephemerals keeps its timeout, because a search would delay writes. */
     private static final int SEARCHED_EPHEMERALS_MAX = 1_000;
 
@@ -27,20 +25,32 @@ public final class SessionOwners {
         this.control = control;
     }
 
-    /** An ephemeral of the session that this client could neither create nor delete. */
+    /**
+     * An ephemeral of the session that this client could not delete, and could not both create and
+     * write. The right to create alone proves nothing where everybody may register.
+     */
     public Optional<String> protectedEphemeral(long sessionId, List<Id> identities) {
         ClientAccess rules = control.of(identities);
-        ZnodeView parent = new ZnodeView();
+        ZnodeView view = new ZnodeView();
         for (String path : tree.ephemerals(sessionId)) {
+            String parent = Paths.parent(path);
             boolean allowed =
-                    (rules.allows(path, Need.CREATE_EPHEMERAL) || rules.allows(path, Need.DELETE))
-                            && tree.find(Paths.parent(path), parent)
-                            && control.acls().allows(parent.acl(), RIGHTS, identities);
+                    (rules.allows(path, Need.DELETE) && gives(parent, Acl.DELETE, identities, view))
+                            || (rules.allows(path, Need.CREATE_EPHEMERAL)
+                                    && rules.allows(path, Need.WRITE)
+                                    && gives(parent, Acl.CREATE, identities, view)
+                                    && gives(path, Acl.WRITE, identities, view));
             if (!allowed) {
                 return Optional.of(path);
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the znode's ACL gives the permission, or lets the client give it to itself. */
+    private boolean gives(String path, int permission, List<Id> identities, ZnodeView view) {
+        return tree.find(path, view)
+                && control.acls().allows(view.acl(), permission | Acl.ADMIN, identities);
     }
 
     /**

@@ -53,10 +53,10 @@ final class AccessGate {
 
     /**
      * A client that has returned to its session wants to close the session. If the client lacks the
-     * rights for an ephemeral, the connection ends without a reply, and the session stays until it
-     * expires. Libraries ignore a lost connection in their {@code close}.
+     * rights for an ephemeral, it gets NoAuth, the connection ends, and the session stays until it
+     * expires. Without a reply, some libraries would return to the session, and keep it alive.
      */
-    Verdict checkClose() {
+    Verdict checkClose(int xid) {
         lane.lockForRead();
         if (connection.dispatcher.isMovePending()) {
             // An older connection may have created ephemerals that the tree does not show yet.
@@ -71,11 +71,12 @@ final class AccessGate {
         if (ephemeral.isEmpty()) {
             return Verdict.PASS;
         }
-        if (connection.dispatcher.mayAnswerNow()) {
+        Verdict verdict = connection.dispatcher.refuse(xid, ErrorCode.NOAUTH, 0);
+        if (verdict == Verdict.ANSWERED) {
             context.events.closeRefused(sessionId, connection.remoteAddress(), ephemeral.get());
             connection.close(CloseReason.LAST_REPLY);
         }
-        return Verdict.WAIT;
+        return verdict;
     }
 
     /** Answers with NoAuth, and counts what the rules refuse of the request. */

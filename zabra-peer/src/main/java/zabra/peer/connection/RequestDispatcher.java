@@ -206,7 +206,7 @@ final class RequestDispatcher implements FrameInput.Owner {
         if (verdict == Verdict.PASS
                 && op == OpCode.CLOSE_SESSION
                 && !connection.handshake.asksForNewSession()) {
-            verdict = access.checkClose();
+            verdict = access.checkClose(xid);
         }
         if (verdict == Verdict.PASS
                 && route == Route.READ

@@ -1,9 +1,12 @@
 package zabra.simulator.check;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
+import zabra.protocol.Paths;
 import zabra.tree.DataTree;
 
 /**
@@ -42,8 +45,8 @@ final class AccessRulesHold implements Check {
     }
 
     /**
-     * Whether the rules explain its NoAuth. A leader's refusal waits for the earlier replies, and
-     * the rules may change meanwhile.
+     * Whether the rules, or a protected ephemeral, explain its NoAuth. A leader's refusal waits for
+     * the earlier replies, and the rules may change meanwhile.
      */
     boolean explainsRefusal(Operation operation) {
         if (operation.error() != ErrorCode.NOAUTH.code()) {
@@ -55,9 +58,27 @@ final class AccessRulesHold implements Check {
             return true;
         }
         counts.checked(RULE);
+        if (operation.op() == OpCode.CLOSE_SESSION) {
+            return !operation.connection().isFirst()
+                    && model.ephemerals(operation.session().id(), operation.zxid()).stream()
+                            .anyMatch(path -> isProtected(path, operation));
+        }
         return model.rulesBetween(
                         reached.getOrDefault(operation, operation.zxid()), operation.zxid())
                 .anyMatch(rules -> !rules.allows(operation.request(), operation.identities()));
+    }
+
+    /** As docs/semantics.md says for the ephemerals of a client that returns to its session. */
+    private boolean isProtected(String path, Operation close) {
+        String parent = Paths.parent(path);
+        return !may(close, Acl.DELETE, path, parent)
+                && !(may(close, Acl.CREATE, path, parent) && may(close, Acl.WRITE, path, path));
+    }
+
+    private boolean may(Operation close, int permission, String path, String aclPath) {
+        List<Acl> acl = model.at(aclPath, close.zxid()).acl();
+        return model.rules(close.zxid()).allowsOne(path, permission, close.identities())
+                && Permissions.allow(acl, permission | Acl.ADMIN, close.identities());
     }
 
     /** The operation has got an answer that depends on the znodes. */

@@ -121,7 +121,7 @@ final class ModelRules {
         return allowsOne(path, Acl.READ, identities) || hasBelow(path, Acl.ALL, identities);
     }
 
-    private boolean allowsOne(String path, int permissions, List<Id> identities) {
+    boolean allowsOne(String path, int permissions, List<Id> identities) {
         return allowsOne(path, permissions, identities, false);
     }
 

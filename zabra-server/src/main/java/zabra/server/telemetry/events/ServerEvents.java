@@ -454,10 +454,10 @@ public final class ServerEvents implements PeerEvents {
     public void closeRefused(long sessionId, String remoteAddress, String ephemeral) {
         refusedCloses.write(more ->
                 LOG.warn(
-                        "Client {} may not close session 0x{}: the client may neither create nor"
-                                + " delete the ephemeral {}. The session stays until it expires."
-                                + " If the client owns the session, let it log in again after"
-                                + " each reconnect{}",
+                        "Client {} may not close session 0x{}: the client may neither delete the"
+                                + " ephemeral {}, nor both create and write it. The session stays"
+                                + " until it expires. If the client owns the session, give it"
+                                + " these rights, and let it log in again after each reconnect{}",
                         remoteAddress,
                         Long.toHexString(sessionId),
                         ephemeral,
