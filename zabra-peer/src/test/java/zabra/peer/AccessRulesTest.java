@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import zabra.peer.PeerHarness.Client;
 import zabra.peer.PeerHarness.Part;
 import zabra.peer.access.AccessState;
@@ -31,6 +33,7 @@ import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.Route;
 import zabra.protocol.SetWatches;
+import zabra.protocol.Stat;
 import zabra.tree.acl.DigestAuthProvider;
 
 /** What clients of three servers see of the access rules. */
@@ -259,7 +262,24 @@ final class AccessRulesTest {
         return errors(stranger);
     }
 
+    private String lastData(Client client) {
+        members.settle();
+        JuteReader reply = client.frames().getLast();
+        assertThat(ReplyHeader.read(reply).error()).isZero();
+        String data = reply.readString();
+        assertThat(Stat.read(reply).dataLength()).isEqualTo(data.length());
+        return data;
+    }
+
     private void watchWithClosedAcl() {
+        admin.request(
+                1,
+                OpCode.CREATE,
+                out -> {
+                    Acl.writeList(
+                            out.writeString(StoredAccess.CHILD).writeString(""), StoredAccess.ACL);
+                    out.writeInt(0);
+                });
         admin.request(
                 1,
                 OpCode.SET_ACL,
@@ -267,7 +287,7 @@ final class AccessRulesTest {
                     Acl.writeList(out.writeString(StoredAccess.PATH), StoredAccess.ACL);
                     out.writeInt(-1);
                 });
-        assertThat(errors(admin)).containsExactly(OK);
+        assertThat(errors(admin)).containsExactly(OK, OK);
         store(StoredAccess.NONE.watching(1));
     }
 
@@ -276,7 +296,13 @@ final class AccessRulesTest {
         watchWithClosedAcl();
         assertThat(walk(StoredAccess.PATH)).containsExactly(OK, OK, OK, OK, NOAUTH);
         store(StoredAccess.NONE.rehearsing(Optional.of(RULES)));
-        assertThat(walk(StoredAccess.PATH)).containsExactly(OK, OK, OK, NOAUTH, NOAUTH);
+        for (String path : List.of(StoredAccess.PATH, StoredAccess.CHILD)) {
+            assertThat(walk(path)).containsExactly(OK, OK, OK, OK, NOAUTH);
+        }
+        stranger.getData(1, StoredAccess.PATH, true);
+        assertThat(lastData(stranger)).isEqualTo(StoredAccess.NONE.text());
+        admin.getData(1, StoredAccess.PATH, false);
+        assertThat(lastData(admin)).contains(digest("ann"));
         store(confirmed());
         assertThat(walk(StoredAccess.PATH)).containsOnly(NOAUTH);
     }
@@ -291,7 +317,26 @@ final class AccessRulesTest {
                         StoredAccess.NONE.rehearsing(Optional.of(RULES)).text());
         stranger.setData(1, "/a", "");
         stranger.getData(2, StoredAccess.PATH, false);
-        assertThat(errors(stranger)).containsExactly(OK, NOAUTH);
+        assertThat(lastData(stranger)).isEqualTo(StoredAccess.NONE.text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "all, OK",
+        "delete, OK",
+        "create write, OK",
+        "read create, NOAUTH",
+        "write, NOAUTH"
+    })
+    void aReturnedClientClosesOnlyIfItMayDeleteOrCreateAndWrite(String given, ErrorCode result) {
+        ann.request(1, OpCode.CREATE, PeerHarness.createBody("/a/b/lock", "", EPHEMERAL));
+        assertThat(errors(ann)).containsExactly(OK);
+        String eve = "[eve]\nclient digest:" + digest("eve") + "\nsubtree /a/b " + given + "\n";
+        store(StoredAccess.NONE.trying(RULES + eve, 1).confirming());
+        Client other = login(members.connect(members.leader(), ann, 30_000), "eve");
+        members.settle();
+        other.request(1, OpCode.CLOSE_SESSION, _ -> {});
+        assertThat(errors(other)).containsExactly(result);
     }
 
     @Test

@@ -93,11 +93,6 @@ public record StoredAccess(
         return trial.map(Trial::rules).or(() -> confirmed);
     }
 
-    /** Whether any rules are in force or in rehearsal. */
-    public boolean hasRules() {
-        return enforced().isPresent() || rehearsed.isPresent();
-    }
-
     public StoredAccess watching(long sinceMillis) {
         return new StoredAccess(sinceMillis, confirmed, trial, rehearsed);
     }

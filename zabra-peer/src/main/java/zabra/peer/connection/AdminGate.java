@@ -2,6 +2,7 @@ package zabra.peer.connection;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import zabra.peer.access.AccessState;
 import zabra.peer.access.StoredAccess;
@@ -29,6 +30,7 @@ final class AdminGate {
     private static final byte[] REPORTS = RequestClass.subtree(AdminRequests.PATH);
     private static final byte[] LIMITS = RequestClass.subtree(LimitText.PATH);
     private static final byte[] ACCESS = RequestClass.subtree(StoredAccess.PATH);
+    private static final Stat NO_STAT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     private final ClientConnection connection;
     private final Lane scheduler;
@@ -82,7 +84,7 @@ final class AdminGate {
         if (!overridesAcls && walksAccess(request)) {
             // A read that waits in the replica could see later rules.
             overridesAcls = true;
-            return connection.dispatcher.mayAnswerNow() ? Verdict.PASS : Verdict.WAIT;
+            return connection.dispatcher.mayAnswerNow() ? walk(xid, request) : Verdict.WAIT;
         }
         if (isForEverybody(op) || (!report && settingsIn(request) == 0)) {
             return Verdict.PASS;
@@ -104,7 +106,8 @@ final class AdminGate {
             ask(request);
             return Verdict.WAIT;
         }
-        writeAnswer(xid);
+        write(xid, answer.error(), answer.text(), NO_STAT);
+        replied();
         return Verdict.ANSWERED;
     }
 
@@ -129,7 +132,25 @@ final class AdminGate {
                 && shared.tree().find(path, znode)
                 && znode.acl().equals(StoredAccess.ACL)
                 && (op != OpCode.GET_DATA
-                        || (state.problem().isEmpty() && !state.stored().hasRules()));
+                        || (state.problem().isEmpty() && state.enforced() == null));
+    }
+
+    /**
+     * A rehearsal refuses nothing, but its rules may have hashes. So a walk gets the data without
+     * these rules. It needs no watch, because the ACL lets no event pass.
+     */
+    private Verdict walk(int xid, RequestClass request) {
+        SharedState shared = scheduler.context.shared;
+        StoredAccess stored = shared.access().state().stored();
+        ZnodeView znode = new ZnodeView();
+        if (request.op() != OpCode.GET_DATA
+                || stored.rehearsed().isEmpty()
+                || !request.path(0, Integer.MAX_VALUE).equals(StoredAccess.PATH)
+                || !shared.tree().find(StoredAccess.PATH, znode)) {
+            return Verdict.PASS;
+        }
+        write(xid, ErrorCode.OK, stored.rehearsing(Optional.empty()).text(), znode.stat());
+        return Verdict.ANSWERED;
     }
 
     /** Everybody may see that limits exist, so that tools can walk the tree. */
@@ -184,17 +205,29 @@ final class AdminGate {
         connection.resumeSoon();
     }
 
-    private void writeAnswer(int xid) {
+    /** The reply to a getData, or only its header if the text is null. */
+    private void write(int xid, ErrorCode error, String text, Stat stat) {
         JuteWriter out = scheduler.state.out;
         int frame = out.beginFrame();
-        ReplyHeader.write(out, xid, scheduler.context.replica.lastZxid(), answer.error().code());
-        if (answer.text() != null) {
-            byte[] data = answer.text().getBytes(StandardCharsets.UTF_8);
+        ReplyHeader.write(out, xid, scheduler.context.replica.lastZxid(), error.code());
+        if (text != null) {
+            byte[] data = text.getBytes(StandardCharsets.UTF_8);
             out.writeBuffer(data);
-            new Stat(0, 0, 0, 0, 0, 0, 0, 0, data.length, 0, 0).write(out);
+            Stat.write(
+                    out,
+                    stat.czxid(),
+                    stat.mzxid(),
+                    stat.ctime(),
+                    stat.mtime(),
+                    stat.version(),
+                    stat.cversion(),
+                    stat.aversion(),
+                    stat.ephemeralOwner(),
+                    data.length,
+                    stat.numChildren(),
+                    stat.pzxid());
         }
         out.endFrame(frame);
-        replied();
     }
 
     /** The request has its reply. That may be a refusal, if the client's rights have changed. */

@@ -4,8 +4,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import zabra.peer.access.StoredAccess;
+import zabra.peer.access.TreeRules;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.protocol.Slice;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tree.acl.DigestAuthProvider;
@@ -55,9 +58,24 @@ public final class AclSearch extends EmptyVisitor {
 
     @Override
     public void znode(ZnodeRecord record) {
-        readsAll = readsAll && !unreadable.contains(record.aclKey);
-        changesAll =
-                changesAll && (!limited.contains(record.aclKey) || record.path().equals(CONFIG));
+        if ((unreadable.contains(record.aclKey) || limited.contains(record.aclKey))
+                && !refusesNothing(record)) {
+            readsAll = readsAll && !unreadable.contains(record.aclKey);
+            changesAll =
+                    changesAll
+                            && (!limited.contains(record.aclKey) || record.path().equals(CONFIG));
+        }
+    }
+
+    /** Whether the znode only serves a record or a rehearsal of access rules. */
+    private static boolean refusesNothing(ZnodeRecord record) {
+        String path = record.path();
+        if (record.dataLength <= 0 || !path.equals(StoredAccess.PATH)) {
+            return record.dataLength <= 0 && path.equals(StoredAccess.CHILD);
+        }
+        Slice data = new Slice(record.dataBytes, record.dataOffset, record.dataLength);
+        TreeRules rules = TreeRules.of(data.toByteArray(), record.mtime);
+        return !rules.equals(TreeRules.NONE) && !rules.enforces();
     }
 
     public boolean readsAll() {
