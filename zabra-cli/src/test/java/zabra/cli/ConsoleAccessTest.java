@@ -120,6 +120,53 @@ class ConsoleAccessTest {
     }
 
     @Test
+    void noReportNamesAProtectedZnodeToAStranger() throws Exception {
+        ConsoleCaller page = start();
+        String address = "127.0.0.1:" + server.clientPort();
+        String config =
+                Files.writeString(
+                                directory.resolve("zoo.cfg"),
+                                "dataDir=" + directory.resolve("data"))
+                        .toString();
+        String rules =
+                Files.writeString(directory.resolve("rules"), "protect /app\nprotect /app/planted")
+                        .toString();
+        for (Run done :
+                List.of(
+                        Run.of("shell", "--server", address, "create", "/app"),
+                        Run.of(
+                                "shell",
+                                "--server",
+                                address,
+                                "create",
+                                "/app/planted",
+                                "x".repeat(900_000)),
+                        Run.of(
+                                "limit",
+                                "set",
+                                "slow",
+                                "--path",
+                                "/app/planted",
+                                "--requests",
+                                "1",
+                                config),
+                        Run.of("access", "apply", rules, config))) {
+            assertThat(done.code()).isZero();
+        }
+        for (String status :
+                List.of(
+                        page.call("overview", "{}"),
+                        Run.of("status", "--server", address, "--json").out())) {
+            assertThat(status).doesNotContain("planted").contains("0 blocks for 2 subtrees");
+        }
+        assertThat(page.call("outlook", "{}")).contains("znodeSize");
+        String request = "{'of':'','path':'/','filter':'plant','after':'','deep':true}";
+        for (String name : Stream.concat(READS.stream(), Stream.of("access")).toList()) {
+            assertThat(page.call(name, request)).as(name).doesNotContain("planted");
+        }
+    }
+
+    @Test
     void refusesForeignHostsAndOrigins() throws Exception {
         ConsoleCaller page = start("console.hosts=zk.example");
         for (String host :

@@ -356,6 +356,7 @@ public final class ZabraServer implements AutoCloseable {
                         status::rootAcl,
                         peer.access()::restricts,
                         identities -> peer.access().of(identities).isAdministrator(),
+                        status::pathsFor,
                         config.http().admin().forwarded()),
                 new AdminSnapshots(config, peer, disks, files),
                 status.adminCounts(),

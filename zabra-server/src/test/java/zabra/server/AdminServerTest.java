@@ -13,14 +13,18 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.network.client.ClientPortOptions;
+import zabra.peer.access.StoredAccess;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
@@ -194,6 +198,109 @@ final class AdminServerTest {
                     ask(server, "GET", "/snapshot", "digest backup:pw", new byte[0]);
             assertThat(text(answer).contains(app.id())).isEqualTo(download == 200);
             assertThat(answer.statusCode()).isEqualTo(download);
+        }
+    }
+
+    /** Stores the rules as zabra access does. */
+    private static void storeRules(ZabraServer server, StoredAccess stored) throws Exception {
+        try (WireClient client = WireClient.open(server.clientPort())) {
+            client.logIn("super:admin");
+            client.create(StoredAccess.PATH, "");
+            client.create(StoredAccess.CHILD, "");
+            setAcl(client, StoredAccess.PATH, StoredAccess.ACL.getFirst());
+            setAcl(client, StoredAccess.CHILD, StoredAccess.ACL.getFirst());
+            client.call(
+                    OpCode.SET_DATA,
+                    out ->
+                            out.writeString(StoredAccess.PATH)
+                                    .writeString(stored.text())
+                                    .writeInt(-1));
+        }
+    }
+
+    @Test
+    void onlyRulesInForceRefuseASnapshotOrARestore() throws Exception {
+        Id backup = new Id("digest", DigestAuthProvider.digest("SHA1", "backup:pw"));
+        String login = "digest backup:pw";
+        try (ZabraServer server =
+                ZabraServer.start(open(config("admin.rateLimiterIntervalInMS=0")))) {
+            try (WireClient client = WireClient.open(server.clientPort())) {
+                setAcl(client, "/", new Acl(Acl.ALL, backup));
+            }
+            for (StoredAccess harmless :
+                    List.of(
+                            StoredAccess.NONE.watching(1),
+                            StoredAccess.NONE.rehearsing(Optional.of("protect /")))) {
+                storeRules(server, harmless);
+                HttpResponse<byte[]> snapshot = ask(server, "GET", "/snapshot", login, new byte[0]);
+                assertThat(snapshot.statusCode()).isEqualTo(200);
+                assertThat(ask(server, "POST", "/restore", login, snapshot.body()).statusCode())
+                        .isEqualTo(200);
+            }
+            storeRules(server, StoredAccess.NONE.trying("protect /app", 1).confirming());
+            assertThat(ask(server, "GET", "/snapshot", login, new byte[0]).statusCode())
+                    .isEqualTo(403);
+        }
+    }
+
+    /** Creates an ephemeral with this path, and watches it and a missing znode beside it. */
+    private static void use(WireClient client, String path) throws Exception {
+        assertThat(client.create(path, 1)).isZero();
+        for (String watched : List.of(path, path + "-missing/deep")) {
+            client.call(OpCode.EXISTS, out -> out.writeString(watched).writeBoolean(true));
+        }
+    }
+
+    /** The paths in the answers of dump, watches and watches_by_path, which must agree. */
+    private static List<String> namedPaths(ZabraServer server, String login) throws Exception {
+        List<List<String>> named = new ArrayList<>();
+        for (String command : List.of("/dump", "/watches", "/watches_by_path")) {
+            named.add(
+                    Pattern.compile("\"(/[^\"]*)\"")
+                            .matcher(text(ask(server, "GET", command, login, new byte[0])))
+                            .results()
+                            .map(found -> found.group(1))
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
+        assertThat(named.get(1)).isEqualTo(named.get(2)).containsAll(named.getFirst());
+        return named.get(1);
+    }
+
+    @Test
+    void namesNoZnodeBelowAParentThatTheCallerMayNotList() throws Exception {
+        Id app = new Id("digest", DigestAuthProvider.digest("SHA1", "app:pw"));
+        Id ops = new Id("digest", DigestAuthProvider.digest("SHA1", "ops:pw"));
+        String[] all = {"/app/open/a", "/app/open/a-missing/deep", "/web/b", "/web/b-missing/deep"};
+        try (ZabraServer server =
+                        ZabraServer.start(open(config("load.administrators=digest:" + ops.id())));
+                WireClient client = WireClient.open(server.clientPort())) {
+            for (String parent : List.of("/app", "/app/open", "/web")) {
+                client.create(parent, 0);
+            }
+            use(client, all[0]);
+            use(client, all[2]);
+            storeRules(server, StoredAccess.NONE.rehearsing(Optional.of("protect /")));
+            assertThat(namedPaths(server, "")).containsExactly(all);
+
+            setAcl(client, "/app", new Acl(Acl.ALL, app));
+            for (String stranger : List.of("", "digest app:wrong", "nosuch")) {
+                assertThat(namedPaths(server, stranger))
+                        .containsExactly("/app/***", all[2], all[3]);
+            }
+            for (String allowed : List.of("digest app:pw", "digest ops:pw", SUPER)) {
+                assertThat(namedPaths(server, allowed)).containsExactly(all);
+            }
+            assertThat(get(server, "/monitor")).contains("web_write_per_namespace");
+
+            storeRules(server, StoredAccess.NONE.trying("protect /web/b-missing", 1).confirming());
+            assertThat(namedPaths(server, ""))
+                    .containsExactly("/app/***", all[2], "/web/b-missing/***");
+            storeRules(server, StoredAccess.NONE.trying("protect /", 1).confirming());
+            assertThat(namedPaths(server, "digest app:pw")).containsExactly("/***");
+            assertThat(get(server, "/monitor")).contains("znode_count").doesNotContain("web_");
+            assertThat(text(ask(server, "GET", "/monitor", SUPER, new byte[0]))).contains("web_");
         }
     }
 

@@ -93,6 +93,11 @@ final class WireClient implements AutoCloseable {
         return header.error();
     }
 
+    /** With a digest login, such as {@code bob:password}. */
+    void logIn(String login) throws IOException {
+        call(OpCode.AUTH, out -> out.writeInt(0).writeString("digest").writeString(login));
+    }
+
     int create(String path, int flags) throws IOException {
         return create(path, new byte[10], flags);
     }

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
@@ -20,6 +21,8 @@ import zabra.tree.ZnodeView;
 public record TreeRules(String text, long changedMillis) {
 
     public static final TreeRules NONE = new TreeRules("", 0);
+
+    private static final int PATHS_MAX = 3;
 
     /** From the data of a znode that is not ephemeral. */
     public static TreeRules of(byte @Nullable [] data, long changedMillis) {
@@ -60,12 +63,22 @@ public record TreeRules(String text, long changedMillis) {
 
     /** For example {@code none}, or {@code 2 blocks for /}. It names no client. */
     public String describe() {
+        return describe(PATHS_MAX);
+    }
+
+    /** The same for everybody: it names no znode but the root. */
+    public String describeWithoutNames() {
+        return describe(0);
+    }
+
+    private String describe(int pathsMax) {
         try {
             StoredAccess stored = stored();
-            String lasting = stored.confirmed().map(TreeRules::describe).orElse("none");
+            String lasting =
+                    stored.confirmed().map(rules -> describe(rules, pathsMax)).orElse("none");
             return stored.trial()
                     .map(trial ->
-                            describe(trial.rules())
+                            describe(trial.rules(), pathsMax)
                                     + ", on trial until "
                                     + Instant.ofEpochMilli(changedMillis)
                                             .plusMillis(trial.timeoutMillis())
@@ -80,12 +93,16 @@ public record TreeRules(String text, long changedMillis) {
 
     /** The same for one text of rules. */
     public static String describe(String text) {
+        return describe(text, PATHS_MAX);
+    }
+
+    private static String describe(String text, int pathsMax) {
         Rules rules = RuleText.parse(text);
         List<String> paths = rules.protectedPaths();
         return (rules.blockCount() == 1 ? "1 block" : rules.blockCount() + " blocks")
                 + " for "
-                + (paths.size() > 3
-                        ? paths.size() + " subtrees"
+                + (paths.size() > pathsMax && !paths.equals(List.of(Paths.ROOT))
+                        ? paths.size() + (paths.size() == 1 ? " subtree" : " subtrees")
                         : Printable.line(String.join(", ", paths)));
     }
 }

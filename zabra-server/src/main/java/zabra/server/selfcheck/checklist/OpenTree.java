@@ -60,7 +60,9 @@ final class OpenTree {
         AccessState state = access.state();
         if (state.enforced() != null && !access.hasUnreadableRules()) {
             TreeRules rules = new TreeRules(state.stored().text(), state.change().wallMillis());
-            found.add(FindingKind.ACCESS_RULES.fine("Access rules: " + rules.describe() + "."));
+            found.add(
+                    FindingKind.ACCESS_RULES.fine(
+                            "Access rules: " + rules.describeWithoutNames() + "."));
         }
         for (long sid : access.ignoringServers()) {
             found.add(

@@ -23,6 +23,7 @@ import zabra.peer.port.Clock;
 import zabra.peer.stats.LaneStats;
 import zabra.protocol.Acl;
 import zabra.protocol.HeapBytes;
+import zabra.protocol.Id;
 import zabra.server.config.ConfigOrigin;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.data.DataFiles;
@@ -248,6 +249,11 @@ public final class LiveServerStatus implements ServerStatus {
             tree.find("/", root);
             return root.acl();
         });
+    }
+
+    /** Turns a path into what these identities may see of it. Use it for one report. */
+    public UnaryOperator<String> pathsFor(List<Id> identities) {
+        return new ListablePaths(peer, identities);
     }
 
     /** Whether each finding about the next failure is open, by its id. */

@@ -3,8 +3,10 @@ package zabra.server.views.admin;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import zabra.network.http.HttpCall;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
@@ -23,6 +25,7 @@ import zabra.tree.acl.X509AuthProvider;
 public final class AdminAccess {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
+    private static final String AUTHORIZATION = "Authorization";
     private static final String FORWARDED = "X-Forwarded-For";
 
     private final Acls acls;
@@ -31,6 +34,7 @@ public final class AdminAccess {
     private final Supplier<List<Acl>> root;
     private final Predicate<List<Id>> restricted;
     private final Predicate<List<Id>> administrator;
+    private final Function<List<Id>, UnaryOperator<String>> paths;
     private final boolean forwarded;
 
     /**
@@ -38,6 +42,7 @@ public final class AdminAccess {
      * @param root the ACL of the root znode
      * @param restricted whether access rules apply to these identities
      * @param administrator whether these identities are an administrator's or the super user's
+     * @param paths what these identities may see of a path
      * @param forwarded whether to trust {@code X-Forwarded-For}
      */
     public AdminAccess(
@@ -46,7 +51,9 @@ public final class AdminAccess {
             Supplier<List<Acl>> root,
             Predicate<List<Id>> restricted,
             Predicate<List<Id>> administrator,
+            Function<List<Id>, UnaryOperator<String>> paths,
             boolean forwarded) {
+        this.paths = paths;
         this.administrator = administrator;
         this.ofClients = acls;
         this.restricted = restricted;
@@ -66,12 +73,20 @@ public final class AdminAccess {
     record Operator(List<Id> identities, String host, Optional<AdminAnswer> refusal) {}
 
     Operator operator(HttpCall call) {
-        Optional<String> header = call.header("Authorization");
-        String host = host(call);
-        List<Id> identities =
-                header.map(text -> identities(call, host, text.strip().split("\\s+", 2)))
-                        .orElse(List.of());
-        return new Operator(identities, host, refusal(header.isPresent(), identities));
+        List<Id> identities = identities(call);
+        boolean asked = call.header(AUTHORIZATION).isPresent();
+        return new Operator(identities, host(call), refusal(asked, identities));
+    }
+
+    /** Turns a path into what the caller of a report may see of it. A report needs no login. */
+    UnaryOperator<String> shownPaths(HttpCall call) {
+        return paths.apply(identities(call));
+    }
+
+    private List<Id> identities(HttpCall call) {
+        return call.header(AUTHORIZATION)
+                .map(text -> identities(call, host(call), text.strip().split("\\s+", 2)))
+                .orElse(List.of());
     }
 
     /**

@@ -1,10 +1,8 @@
 package zabra.server.views.admin;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -151,7 +149,7 @@ public final class AdminPages implements HttpPage {
                             .orElseGet(() -> AdminAnswer.error("there is no other server"));
             default -> {
                 try {
-                    yield AdminAnswer.of(fields(command));
+                    yield AdminAnswer.of(fields(command, call));
                 } catch (ReportTooLargeException e) {
                     yield AdminAnswer.error(e.getMessage());
                 }
@@ -159,12 +157,12 @@ public final class AdminPages implements HttpPage {
         };
     }
 
-    private Map<String, ?> fields(AdminCommand command) {
+    private Map<String, ?> fields(AdminCommand command, HttpCall call) {
         return switch (command) {
             case CONFIGURATION -> server.configuration();
             case CONNECTIONS -> server.connections();
             case DIRS -> server.dirs();
-            case DUMP -> server.dump();
+            case DUMP -> server.dump(access.shownPaths(call));
             case ENVIRONMENT -> JvmEnvironment.environment(status);
             case GET_TRACE_MASK -> Map.of("tracemask", traceMask.get());
             case HASH -> server.hash();
@@ -172,18 +170,15 @@ public final class AdminPages implements HttpPage {
             case IS_READ_ONLY -> Map.of("read_only", status.isReadOnly());
             case LAST_SNAPSHOT -> server.lastSnapshot();
             case LOG_LEVELS -> Map.of("log_levels", LogLevels.own());
-            case MONITOR -> server.monitor();
+            case MONITOR -> server.monitor(access.shownPaths(call));
             case OBSERVERS -> ensemble.observers();
             case SERVER_STATS -> server.serverStats();
             case STATS -> server.stats();
             case SYSTEM_PROPERTIES -> ServerReports.systemProperties();
             case VOTING_VIEW -> ensemble.votingView();
             case WATCH_SUMMARY -> watchSummary();
-            case WATCHES ->
-                    Map.of(
-                            "session_id_to_watched_paths",
-                            new TreeMap<>(status.watchedPathsBySession()));
-            case WATCHES_BY_PATH -> watchesByPath();
+            case WATCHES -> server.watches(access.shownPaths(call));
+            case WATCHES_BY_PATH -> server.watchesByPath(access.shownPaths(call));
             case ZABSTATE -> ensemble.zabState();
             case CONNECTION_STAT_RESET -> done(status::resetConnectionStatistics);
             case STAT_RESET -> done(status::resetStatistics);
@@ -204,12 +199,6 @@ public final class AdminPages implements HttpPage {
     private static Map<String, ?> done(Runnable action) {
         action.run();
         return Map.of();
-    }
-
-    private Map<String, ?> watchesByPath() {
-        Map<String, List<Long>> sessions = new LinkedHashMap<>();
-        status.forEachWatchedPath(sessions::put);
-        return Map.of("path_to_session_ids", sessions);
     }
 
     private Map<String, ?> watchSummary() {

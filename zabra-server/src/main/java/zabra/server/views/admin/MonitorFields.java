@@ -1,15 +1,24 @@
 package zabra.server.views.admin;
 
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import zabra.server.telemetry.status.Metric;
 import zabra.server.telemetry.status.MetricList;
 
 /** Collects the metrics of {@code mntr} as numeric JSON fields, without the name prefix. */
 final class MonitorFields implements MetricList.Sink {
-    private final Map<String, Object> fields;
+    /** The key of such a metric is the name of a child of the root. */
+    private static final String BY_NAMESPACE = "_per_namespace";
 
-    MonitorFields(Map<String, Object> fields) {
+    private final Map<String, Object> fields;
+    private final UnaryOperator<String> shown;
+
+    /**
+     * @param shown what the caller may see of a path
+     */
+    MonitorFields(Map<String, Object> fields, UnaryOperator<String> shown) {
         this.fields = fields;
+        this.shown = shown;
     }
 
     /** To four places, as ZooKeeper shows decimals. */
@@ -29,6 +38,12 @@ final class MonitorFields implements MetricList.Sink {
 
     @Override
     public void metric(Metric metric) {
+        if (metric instanceof Metric.Keyed keyed && keyed.name().endsWith(BY_NAMESPACE)) {
+            String path = "/" + keyed.key();
+            if (!shown.apply(path).equals(path)) {
+                return;
+            }
+        }
         metric.write(this);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import zabra.server.config.Secrets;
 import zabra.server.config.ServerConfig;
 import zabra.server.telemetry.status.ConnectionStatus;
@@ -93,11 +94,32 @@ final class ServerReports {
         return all;
     }
 
-    Map<String, Object> dump() {
+    Map<String, Object> dump(UnaryOperator<String> shown) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("expiry_time_to_session_ids", status.sessionExpiryBuckets());
-        all.put("session_id_to_ephemeral_paths", new TreeMap<>(status.ephemeralPathsBySession()));
+        all.put("session_id_to_ephemeral_paths", cut(status.ephemeralPathsBySession(), shown));
         return all;
+    }
+
+    Map<String, Object> watches(UnaryOperator<String> shown) {
+        return Map.of("session_id_to_watched_paths", cut(status.watchedPathsBySession(), shown));
+    }
+
+    /** Each hidden path keeps its entry, so that a monitor can count the entries. */
+    private static Map<Long, List<String>> cut(
+            Map<Long, List<String>> bySession, UnaryOperator<String> shown) {
+        Map<Long, List<String>> all = new TreeMap<>();
+        bySession.forEach((session, paths) -> all.put(session, paths.stream().map(shown).toList()));
+        return all;
+    }
+
+    /** The hidden paths below one parent share an entry, with a session id for each watch. */
+    Map<String, Object> watchesByPath(UnaryOperator<String> shown) {
+        Map<String, List<Long>> all = new LinkedHashMap<>();
+        status.forEachWatchedPath((path, sessions) ->
+                all.computeIfAbsent(shown.apply(path), _ -> new ArrayList<>(sessions.size()))
+                        .addAll(sessions));
+        return Map.of("path_to_session_ids", all);
     }
 
     Map<String, Object> hash() {
@@ -123,12 +145,12 @@ final class ServerReports {
         return all;
     }
 
-    Map<String, Object> monitor() {
+    Map<String, Object> monitor(UnaryOperator<String> shown) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("version", ServerVersion.CURRENT.asReference());
         all.put("server_state", status.mode());
         status.member().ifPresent(member -> all.put("peer_state", member.peerState()));
-        MetricList.write(status, new MonitorFields(all));
+        MetricList.write(status, new MonitorFields(all, shown));
         return all;
     }
 

@@ -26,6 +26,7 @@ class AdminAccessTest {
                         () -> List.of(new Acl(permissions, new Id("ip", "192.0.2.1"))),
                         _ -> restricted,
                         _ -> false,
+                        _ -> path -> path,
                         behindProxy);
         HttpCall call =
                 new HttpCall(
