@@ -69,6 +69,17 @@ class ConsoleHistoryTest {
                 .isZero();
     }
 
+    private String config() throws IOException {
+        return Files.writeString(
+                        directory.resolve("zoo.cfg"), "dataDir=" + directory.resolve("data"))
+                .toString();
+    }
+
+    private void access(String command, String rules) throws IOException {
+        String file = Files.writeString(directory.resolve("rules"), rules).toString();
+        assertThat(Run.of("access", command, file, config()).code()).isZero();
+    }
+
     private static Map<?, ?> piece(ConsoleCaller page, String path, Object ticket)
             throws IOException {
         String more = ticket == null ? "" : ",'ticket':'" + ticket + "'";
@@ -168,6 +179,46 @@ class ConsoleHistoryTest {
     }
 
     @Test
+    void showsOldValuesOnlyToUsersWhoCouldWriteThem() throws Exception {
+        ann("create", "/a", "pasted by mistake", ONLY_ANN + ",world:anyone:r");
+        ann("set", "/a", "public");
+        assertThat(anybody.get("/a")).contains("czxid");
+        assertThat(piece(anybody, "/a", null).get("message")).asString().contains("read and write");
+        ann("delete", "/a");
+        assertThat(history(anybody, "/a")).isEmpty();
+        assertThat(history(user("ann"), "/a")).hasSize(3);
+
+        ann("create", "/b", "pasted by mistake", ONLY_ANN + ",world:anyone:r");
+        ann("set", "/b", "public");
+        ann("setAcl", "/b", OPEN);
+        assertThat(history(anybody, "/b")).containsExactly("acl >public");
+
+        access("apply", "protect /b\n[all]\nclient world:anyone\nsubtree /b read");
+        assertThat(anybody.get("/b")).contains("czxid");
+        assertThat(piece(anybody, "/b", null).get("error")).isEqualTo("NOAUTH");
+    }
+
+    @Test
+    void aRehearsalEndsNoHistory() throws Exception {
+        ann("create", "/a", "old");
+        access("rehearse", "protect /");
+        ann("set", "/a", "new");
+        assertThat(history(anybody, "/a")).containsExactly("set old>new", "create >old");
+
+        access("apply", "protect /closed");
+        assertThat(Run.of("access", "confirm", config()).code()).isZero();
+        ann("set", "/a", "newer");
+        awaitSnapshot();
+        access("rehearse", "protect /a");
+        assertThat(history(anybody, "/a")).containsExactly("set new>newer");
+
+        access("apply", "protect /a");
+        awaitSnapshot();
+        assertThat(Run.of("access", "revert", config()).code()).isZero();
+        assertThat(history(anybody, "/a")).isEmpty();
+    }
+
+    @Test
     void aTicketHoldsOnlyForItsUserPathAndPosition() throws Exception {
         ann("create", "/a", "1");
         awaitSnapshot();
@@ -188,7 +239,7 @@ class ConsoleHistoryTest {
 
     @Test
     void showsClientsOnlyToAdministratorsAndHashesToNobody() throws Exception {
-        ann("create", "/a", "1", ONLY_ANN + ",world:anyone:r");
+        ann("create", "/a", "1", ONLY_ANN + ",world:anyone:rw");
         ConsoleCaller ops = user("ops");
         // The server records its clients in the background.
         while (!ops.call("history", "{'path':'/a'}").contains("as digest:ann")) {
@@ -205,17 +256,8 @@ class ConsoleHistoryTest {
         ann("create", "/app", "old");
         ann("create", "/closed", "secret");
         ann("delete", "/closed");
-        String config =
-                Files.writeString(
-                                directory.resolve("zoo.cfg"),
-                                "dataDir=" + directory.resolve("data"))
-                        .toString();
-        Run.of(
-                "access",
-                "apply",
-                Files.writeString(directory.resolve("rules"), "protect /closed").toString(),
-                config);
-        Run.of("access", "confirm", config);
+        access("apply", "protect /closed");
+        Run.of("access", "confirm", config());
         ann("set", "/app", "new");
 
         assertThat(piece(anybody, "/closed", null).get("error")).isEqualTo("NOAUTH");

@@ -69,7 +69,7 @@ final class HistoryApi {
         user.request(OpCode.SYNC, out -> out.writeString(path));
         Question question = new Question(path, user.identities(), administrators.test(user));
         // Ends at the zxid of the tree, because later transactions in the log may be uncommitted.
-        Position end = Position.after(browser.zxidUnlessUnreadable(path, question.identities()));
+        Position end = Position.after(browser.zxidForHistory(path, question.identities()));
         if (request.has("ticket")) {
             end = tickets.read(question, request.text("ticket"));
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import zabra.peer.access.StoredAccess;
+import zabra.peer.access.TreeRules;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.Slice;
@@ -21,10 +22,10 @@ import zabra.tree.acl.Acls;
 /**
  * Finds the newest changes of one znode between a snapshot and a later position in the log.
  *
- * <p>A user sees a value only if that user could read the znode then, and at all later times at
- * which it existed. So a history ends at the newest ACL that refuses the user or is unknown. For a
- * user to whom access rules apply, it also ends at the last change of the rules. One thread, one
- * use.
+ * <p>A user sees a value only if that user could read and write the znode then, and at all later
+ * times at which it existed. So a history ends at the newest ACL that refuses the user or is
+ * unknown. For a user to whom access rules apply, it also ends at the last change of the rules in
+ * force. One thread, one use.
  */
 final class HistoryPiece {
     static final int ROWS_MAX = 20;
@@ -48,11 +49,13 @@ final class HistoryPiece {
     private final Acls acls;
     private final SearchPace pace;
     private final KnownValue value = new KnownValue();
+    private final KnownValue rules = new KnownValue();
     private final Deque<HistoryRow> rows = new ArrayDeque<>();
 
     /** Whether the snapshot is read, or the log has made it needless. */
     private boolean hasStart;
 
+    private boolean hasSearchedRules;
     private boolean ephemeral;
     private boolean hasOlderRows;
     private boolean ended;
@@ -91,9 +94,31 @@ final class HistoryPiece {
             if (change.path().equals(question.path()) && index < count) {
                 add(change, index++);
             } else if (change.path().equals(StoredAccess.PATH) && !question.administrator()) {
-                hideEarlierChanges();
+                followRules(change);
             }
         }
+    }
+
+    /** A record or a rehearsal leaves the rules in force as they are, and so hides nothing. */
+    private void followRules(Change change) throws IOException {
+        boolean creates = change.kind() == Change.Kind.CREATE;
+        if (!creates && !rules.knowsData() && !hasSearchedRules) {
+            hasSearchedRules = true;
+            SnapshotZnode.find(files.snapshotDisk(), snapshot, StoredAccess.PATH, pace)
+                    .ifPresent(znode -> rules.complete(znode.data(), znode.acl()));
+        }
+        boolean knowsOld = creates || rules.knowsData();
+        TreeRules before = creates ? TreeRules.NONE : knownRules();
+        rules.apply(change);
+        TreeRules after = change.kind() == Change.Kind.DELETE ? TreeRules.NONE : knownRules();
+        if (!knowsOld || !before.enforcesSameAs(after)) {
+            hideEarlierChanges();
+        }
+    }
+
+    private TreeRules knownRules() {
+        Slice data = rules.data();
+        return TreeRules.of(data == null ? null : data.toByteArray(), 0);
     }
 
     private void add(Change change, int index) throws IOException {
@@ -107,14 +132,14 @@ final class HistoryPiece {
         hasStart = true;
         Slice oldData = value.data();
         List<Acl> oldAcl = value.acl();
-        boolean couldRead = creates || mayRead(oldAcl);
-        boolean showsOld = !creates && couldRead && value.knowsData();
+        boolean couldSee = creates || maySee(oldAcl);
+        boolean showsOld = !creates && couldSee && value.knowsData();
         value.apply(change);
-        boolean mayRead = mayRead(value.acl());
-        if (!couldRead || !mayRead) {
+        boolean maySee = maySee(value.acl());
+        if (!couldSee || !maySee) {
             hideEarlierChanges();
         }
-        if (!mayRead) {
+        if (!maySee) {
             return;
         }
         int offset = showsOld ? HistoryRow.offsetOfDifference(oldData, value.data()) : 0;
@@ -143,8 +168,13 @@ final class HistoryPiece {
         return HistoryRow.Value.of(data, offset, acl == null ? List.of() : acl, acls);
     }
 
-    private boolean mayRead(@Nullable List<Acl> acl) {
-        return acls.allows(acl == null ? NOBODY : acl, Acl.READ, question.identities());
+    private boolean maySee(@Nullable List<Acl> acl) {
+        return showsHistory(acls, acl == null ? NOBODY : acl, question.identities());
+    }
+
+    /** A writer may overwrite a value in order to take it away from the readers. */
+    static boolean showsHistory(Acls acls, List<Acl> acl, List<Id> identities) {
+        return acls.allows(acl, Acl.READ, identities) && acls.allows(acl, Acl.WRITE, identities);
     }
 
     private void keep(HistoryRow row) {

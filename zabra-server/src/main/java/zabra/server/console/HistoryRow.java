@@ -19,7 +19,7 @@ import zabra.tree.acl.Acls;
  * long values.
  *
  * @param index the number of earlier changes of this znode in the same transaction
- * @param before null for a create, and if the user could not read the old value
+ * @param before null for a create, and if the user may not see the old value
  * @param after null for a delete
  */
 record HistoryRow(

@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import zabra.json.JsonObject;
 import zabra.peer.access.AccessControl;
+import zabra.peer.access.ClientAccess;
 import zabra.peer.access.Need;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.tenant.LimitText;
@@ -138,19 +139,30 @@ public final class TreeBrowser {
 
     /**
      * The last transaction in the tree. Fails if the rules, or the ACL of a znode that exists, do
-     * not let the user read this path then.
+     * not let the user read and write this path then.
      */
-    long zxidUnlessUnreadable(String path, List<Id> identities) throws ApiException {
+    long zxidForHistory(String path, List<Id> identities) throws ApiException {
         access.of(identities).tried(path, Need.READ);
-        ZnodeView view = new ZnodeView();
         return lock.read(() ->
-                        !tree.isUnloaded()
-                                        && (!tree.find(path, view)
-                                                || acls.allows(view.acl(), Acl.READ, identities))
-                                        && access.of(identities).allows(path, Need.READ)
+                        showsHistory(path, identities)
                                 ? Optional.of(tree.lastZxid())
                                 : Optional.<Long>empty())
-                .orElseThrow(() -> ApiException.of(ErrorCode.NOAUTH));
+                .orElseThrow(() ->
+                        new ApiException(
+                                403,
+                                ErrorCode.NOAUTH.name(),
+                                "The history is only for users who may read and write this"
+                                        + " znode."));
+    }
+
+    private boolean showsHistory(String path, List<Id> identities) {
+        ZnodeView view = new ZnodeView();
+        ClientAccess rules = access.of(identities);
+        return !tree.isUnloaded()
+                && (!tree.find(path, view)
+                        || HistoryPiece.showsHistory(acls, view.acl(), identities))
+                && rules.allows(path, Need.READ)
+                && rules.allows(path, Need.WRITE);
     }
 
     Acls acls() {

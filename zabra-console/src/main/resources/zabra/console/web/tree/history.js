@@ -55,7 +55,7 @@ function ending({ ticket, begin }, search) {
   if (ticket) return div("note", button({ onClick: () => search(ticket) }, "Search older"));
   return p(
     "note",
-    "This server has no older changes that you may read.",
+    "This server has no older changes that you may see.",
     begin !== null && ` Its files begin at ${dateTime(begin)}.`,
   );
 }
