@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -35,7 +36,7 @@ public final class SrvrClient {
         SILENCE
     }
 
-    /** The text is empty without an answer. */
+    /** The text is the answer, or else says why there is none. */
     public record Reply(End end, String text) {}
 
     /** The text of {@link #reply}; empty if the member is unreachable or silent. */
@@ -60,11 +61,23 @@ public final class SrvrClient {
                             socket.getInputStream().readNBytes(ANSWER_BYTES),
                             StandardCharsets.UTF_8));
         } catch (IOException e) {
-            if (connected) {
+            if (!connected) {
                 return new Reply(
-                        e instanceof SocketTimeoutException ? End.SILENCE : End.ANSWERED, "");
+                        e instanceof ConnectException ? End.PORT_CLOSED : End.UNREACHABLE,
+                        "cannot connect to " + address + ": " + reason(e));
             }
-            return new Reply(e instanceof ConnectException ? End.PORT_CLOSED : End.UNREACHABLE, "");
+            return e instanceof SocketTimeoutException
+                    ? new Reply(
+                            End.SILENCE,
+                            address
+                                    + " accepted the connection, but was silent for "
+                                    + TIMEOUT_MILLIS
+                                    + " ms")
+                    : new Reply(End.ANSWERED, "");
         }
+    }
+
+    private static String reason(IOException failure) {
+        return failure instanceof UnknownHostException ? "unknown host" : failure.getMessage();
     }
 }

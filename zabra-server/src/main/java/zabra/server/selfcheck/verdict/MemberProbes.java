@@ -238,7 +238,13 @@ public final class MemberProbes {
         MemberStatus seen =
                 address.map(client.get()::reply)
                         .map(reply -> status(sid, place, reply, expected))
-                        .orElseGet(() -> MemberStatus.of(sid, place, Mode.SILENT, ""));
+                        .orElseGet(() ->
+                                MemberStatus.of(
+                                        sid,
+                                        place,
+                                        Mode.SILENT,
+                                        "its quorum port is silent, and its client address is"
+                                                + " unknown"));
         if (seen.isZooKeeper()) {
             withFacts.remove(sid);
         }
@@ -251,11 +257,12 @@ public final class MemberProbes {
 
     /** The obstacle tells the judge whether a silent member may still serve unseen. */
     private MemberStatus status(long sid, String place, SrvrClient.Reply reply, boolean expected) {
-        MemberStatus silent = MemberStatus.of(sid, place, Mode.SILENT, "");
+        MemberStatus silent = MemberStatus.of(sid, place, Mode.SILENT, reply.text());
         return switch (reply.end()) {
             case ANSWERED ->
                     expected && reply.text().isEmpty()
-                            ? silent
+                            ? MemberStatus.of(
+                                    sid, place, Mode.SILENT, place + " has closed the connection")
                             : MemberStatus.of(
                                     new WordAnswer(reply.text()), place, clock.monotonicMillis());
             case PORT_CLOSED -> silent.with(Obstacle.PORT_CLOSED);
