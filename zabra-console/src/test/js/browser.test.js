@@ -39,6 +39,8 @@ const click = (name) => page.getByRole("button", { name, exact: true }).last().c
 const follow = (name) => page.getByRole("link", { name }).first().click();
 /** @param {string} name */
 const input = (name) => page.getByRole("dialog").getByRole("textbox", { name, exact: true });
+/** @param {string | RegExp} name */
+const seeDialog = (name) => page.getByRole("dialog", { name }).waitFor();
 /** @param {string} name */
 const submit = (name) => click(name).then(() => page.locator("dialog").waitFor({ state: "detached" }));
 
@@ -234,7 +236,7 @@ test("saves an export only if it is complete, and asks if the subtree has change
     assert.equal(file.suggestedFilename(), "export.jsonl");
     return (await readFile(await file.path(), "utf8")).split("\n").at(-2) ?? "";
   }
-  const begin = () => click("Export").then(() => see("Export this subtree"));
+  const begin = () => click("Export").then(() => see("Export the subtree /export"));
   await open("tree?path=/export");
   await see("secret", "Children");
   await begin();
@@ -262,6 +264,7 @@ test("a recursive delete shows its count, and asks again if the subtree has grow
   await open("tree?path=/old");
   await see("800", "Stat");
   await click("Delete");
+  await seeDialog("Delete the subtree /old?");
   await click("Delete 801 znodes");
   await see("Tick the box");
   await page.getByLabel("Also delete the 800 znodes").check();
@@ -520,11 +523,48 @@ test("leads from a busy client of another server to its path, to a limit, and to
   clearInterval(flood);
   await open(`load?session=${busy.session}`);
   await click("Expire");
+  await seeDialog(/^Expire the session of digest:<b>flood at 127\.0\.0\.1:\d+\?$/);
   await submit("Expire");
   await busy.closed;
   await see("This session has ended");
   await follow("Events");
   await see("operator", "Ended sessions");
+});
+
+test("a row keeps the focus when a row above it goes", async () => {
+  const [first, second, third] = [await connect(other.port), await connect(other.port), await connect(other.port)];
+  await open("load?tab=sessions");
+  await page.getByRole("row", { name: second.session }).getByRole("link").focus();
+  await first.close();
+  await page.getByRole("row", { name: first.session }).waitFor({ state: "detached" });
+  await page.keyboard.press("Enter");
+  assert.equal(new URLSearchParams(page.url().split("?")[1]).get("session"), second.session);
+  await Promise.all([second.close(), third.close()]);
+
+  for (const name of ["one", "three", "two"])
+    await zabra("limit", "set", name, "--path", `/${name}`, "--requests", "7", follower.config);
+  await open("load?tab=limits");
+  await see("/two");
+  await page.getByRole("row", { name: "/three" }).getByRole("button", { name: "Remove" }).focus();
+  await zabra("limit", "remove", "one", follower.config);
+  await page.getByRole("row", { name: "/one" }).waitFor({ state: "detached" });
+  await page.keyboard.press("Enter");
+  await seeDialog("Remove the limit three?");
+  await see("this limit: path /three, 7 requests/s");
+  await submit("Remove");
+  await zabra("limit", "remove", "two", follower.config);
+});
+
+test("tells a local command from the console", async (context) => {
+  const command = execFile(ZABRA, ["shell", "--local", follower.config]);
+  context.after(() => command.kill());
+  command.stdin?.write("ls /\n");
+  await open("load?tab=sessions");
+  assert.match(await page.getByRole("row", { name: "local:" }).first().innerText(), /127\.0\.0\.1 \(local command\)/);
+  await open("tree");
+  await see("children");
+  await open("load?tab=sessions");
+  await see("127.0.0.1 (console)");
 });
 
 test("every view fits a narrow screen, and the theme can be switched", async () => {
@@ -569,6 +609,31 @@ test("nothing stays green while two servers are frozen, also if its own is one o
     } finally {
       for (const server of frozen) server.kill("SIGCONT");
     }
+  }
+});
+
+test("the overview is steady on a slow link", async () => {
+  await open("overview");
+  await see("Healthy");
+  await page.route("**/api/overview", async (route) => {
+    const response = await route.fetch();
+    setTimeout(() => route.fulfill({ response }).catch(() => {}), 1000);
+  });
+  try {
+    await page.waitForResponse("**/api/overview");
+    await page.waitForResponse("**/api/overview");
+    await see("Healthy");
+    // A busy server may itself answer "Unknown", so this looks for the page's own words.
+    const texts = await page.locator(".health").evaluateHandle((health) => {
+      const seen = [health.textContent];
+      const options = { subtree: true, childList: true, characterData: true };
+      new MutationObserver(() => seen.push(health.textContent)).observe(health, options);
+      return seen;
+    });
+    for (let count = 0; count < 3; count++) await page.waitForResponse("**/api/overview");
+    assert.doesNotMatch(String(await texts.jsonValue()), /older state/);
+  } finally {
+    await page.unrouteAll({ behavior: "ignoreErrors" });
   }
 });
 
@@ -621,6 +686,7 @@ test("follows a killed leader, a lost quorum and the end of its own server", asy
   leader.kill();
   await seeAsInStatus("At risk", "no", "no", "yes");
   await see("No answer", `Server ${leader.id}`);
+  await see(new RegExp(`It does not answer: cannot connect to \\S+:${leader.port}: Connection refused`));
   await see(new RegExp(`Server [${follower.id}${other.id}] leads`));
   await see(new RegExp(`Server [${follower.id}${other.id}] leads epoch`), "Timeline");
   await open("load");

@@ -52,9 +52,9 @@ export function logOut() {
 export const hasCode = (error, ...codes) => error instanceof ApiError && codes.includes(error.code);
 
 /**
- * `asked` is when the call for the value began, by `performance.now`.
+ * `asked` and `answered` are when the call for the value began and ended, by `performance.now`.
  * @template T
- * @typedef {{value?: T, asked?: number, error?: ApiError, reload: () => void}} Result
+ * @typedef {{value?: T, asked?: number, answered?: number, error?: ApiError, reload: () => void}} Result
  */
 
 /** Errors that pass. The last value stays on the page, and the call is repeated. */
@@ -73,7 +73,7 @@ const PAUSE_MILLIS_MIN = 50;
 export function useCall(name, request, periodMillis) {
   const key = JSON.stringify([name, request, useLogin().changes]);
   const [state, setState] = useState(
-    /** @type {{key: string, value?: Calls[N][1], asked?: number, error?: ApiError}} */ ({ key }),
+    /** @type {{key: string, value?: Calls[N][1], asked?: number, answered?: number, error?: ApiError}} */ ({ key }),
   );
   const [round, setRound] = useState(0);
   useEffect(() => {
@@ -85,7 +85,7 @@ export function useCall(name, request, periodMillis) {
     const run = (asked = performance.now()) =>
       call(name, request).then(
         (value) => {
-          if (active) setState({ key, value, asked });
+          if (active) setState({ key, value, asked, answered: performance.now() });
           repeat(periodMillis && Math.max(PAUSE_MILLIS_MIN, asked + periodMillis - performance.now()));
         },
         (error) => {

@@ -56,13 +56,18 @@ function refusals(title, since, { rows, dropped }) {
   return card(
     title,
     [since, shortened(rows), dropped > 0 && ` · no room for ${whole(dropped)} older ones`],
-    dataTable(rows.toSorted((one, other) => other.last - one.last).slice(0, ROWS_MAX), "No request", [
-      ["Last", (row) => moment(row.last), "time"],
-      ["Client", clientCell],
-      ["Request", (row) => [span("muted", row.action, " "), span("mono", brief(row.path))]],
-      ["Rule", (row) => visible(row.rule)],
-      ["Count", (row) => whole(row.count), "number"],
-    ]),
+    dataTable(
+      rows.toSorted((one, other) => other.last - one.last).slice(0, ROWS_MAX),
+      (row) => [row.client, row.action, row.path],
+      "No request",
+      [
+        ["Last", (row) => moment(row.last), "time"],
+        ["Client", clientCell],
+        ["Request", (row) => [span("muted", row.action, " "), span("mono", brief(row.path))]],
+        ["Rule", (row) => visible(row.rule)],
+        ["Count", (row) => whole(row.count), "number"],
+      ],
+    ),
   );
 }
 
@@ -79,7 +84,7 @@ function uses({ watchedSince, gaps, uses: rows }) {
     card(
       title,
       [`since ${moment(watchedSince)}`, shortened(rows)],
-      dataTable(rows.slice(0, ROWS_MAX), "No client has used the tree yet", [
+      dataTable(rows.slice(0, ROWS_MAX), (row) => [row.client, row.path], "No client has used the tree yet", [
         ["Client", clientCell],
         ["Subtree", znodeCell],
         ["Needs", (row) => row.permissions],

@@ -13,7 +13,7 @@ export function Capacity() {
       card(
         "Capacity",
         "A warning begins at 80 %.",
-        dataTable(capacity, "Nothing is measured yet", [
+        dataTable(capacity, (row) => [row.kind, row.subject, row.server], "Nothing is measured yet", [
           ["What comes nearest to a limit", sentence],
           ["Share", (row) => barCell(`${Math.floor(100 * row.share)} %`, row.share), "number"],
         ]),

@@ -14,6 +14,13 @@ const NEW_SESSIONS = "0x0";
  */
 export const provedIdentities = (client) => client.identities.filter((each) => !/^(ip|super):/.test(each));
 
+/**
+ * The console and the commands with local access both have the port 0.
+ * @param {ClientInfo} client
+ */
+export const addressOf = ({ address, identities }) =>
+  address.replace(/:0$/, identities.some((each) => each.startsWith("local:")) ? " (local command)" : " (console)");
+
 /** @param {ClientInfo} client @param {ViewProps["query"]} query */
 export function clientCell(client, query = {}) {
   const opens = client.session === NEW_SESSIONS;
@@ -22,10 +29,7 @@ export function clientCell(client, query = {}) {
   return [
     span(
       "row",
-      a(
-        { class: "mono", href: link("load", { ...query, ...selected }) },
-        client.address.replace(/:0$/, " (console)") || client.session,
-      ),
+      a({ class: "mono", href: link("load", { ...query, ...selected }) }, addressOf(client) || client.session),
       limitBadge(client),
     ),
     div(

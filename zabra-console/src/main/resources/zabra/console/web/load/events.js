@@ -12,7 +12,7 @@ export function Events() {
       card(
         "Slow requests",
         "newest first",
-        dataTable(slow, "No request was slow", [
+        dataTable(slow, (row) => [row.session, row.time, row.path], "No request was slow", [
           ["Time", (row) => moment(row.time), "time"],
           ["Client", clientCell],
           ["Request", (row) => [span("muted", row.operation, " "), row.path && znodeCell(row)]],
@@ -23,7 +23,7 @@ export function Events() {
       card(
         "Ended sessions",
         "newest first",
-        dataTable(ended, "No session has ended", [
+        dataTable(ended, (row) => row.session, "No session has ended", [
           ["Time", (row) => moment(row.time), "time"],
           ["Client", clientCell],
           [

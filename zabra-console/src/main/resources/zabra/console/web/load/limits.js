@@ -60,6 +60,7 @@ export function Limits({ server, query }) {
         ],
         dataTable(
           limits.filter((limit, index) => limit.name !== limits[index - 1]?.name),
+          (limit) => limit.name,
           "There are no limits",
           [
             ["Name", (limit) => strong("", limit.name)],
@@ -200,7 +201,7 @@ function LimitDialog({ limit, close, done }) {
   }
   return h(
     Dialog,
-    { title: limit.name ? "Edit the limit" : "New limit", action: "Save", submit, close },
+    { title: limit.name ? `Edit the limit ${limit.name}` : "New limit", action: "Save", submit, close },
     field(
       "Name",
       input({
@@ -242,6 +243,6 @@ function RemoveDialog({ limit, close, done }) {
   return h(
     Dialog,
     { title: `Remove the limit ${name}?`, action: "Remove", danger: true, submit, close },
-    p("", "All servers stop applying it."),
+    p("", visible(`All servers stop applying this limit: ${settings(limit)}.`)),
   );
 }

@@ -7,7 +7,7 @@ import { Dialog, openDialog } from "../ui/form.js";
 import { brief, capitalize, duration, plural, visible } from "../ui/format.js";
 import { card, empty, facts, loaded } from "../ui/parts.js";
 import { a, button, details, div, p, span, summary } from "../ui/tags.js";
-import { limitBadge, provedIdentities, znodeCell } from "./cells.js";
+import { addressOf, limitBadge, provedIdentities, znodeCell } from "./cells.js";
 import { noConnection } from "./sessions.js";
 
 /** @param {Pick<ViewProps, "server" | "query">} props */
@@ -38,26 +38,24 @@ function limitLink(selector) {
 function SessionCard({ session, write, all }) {
   const result = useCall("sessions", { of: `/${session}` }, 2000);
   const client = result.value;
-  /** @param {"disconnect" | "expire"} name @param {string} effect */
-  function confirmedButton(name, effect) {
+  /** @param {"disconnect" | "expire"} name @param {SessionReport} target @param {string} effect */
+  function confirmedButton(name, target, effect) {
     const action = capitalize(name);
+    const title = `${action} the session of ${clientName(target)}?`;
     const submit = () => call(name, { session }).then(result.reload);
+    const content = [p("mono muted", visible(session)), p("", effect)];
     return button(
-      {
-        onClick: () =>
-          openDialog((close) =>
-            h(Dialog, { title: `${action} session ${session}?`, action, danger: true, submit, close }, p("", effect)),
-          ),
-      },
+      { onClick: () => openDialog((close) => h(Dialog, { title, action, danger: true, submit, close }, content)) },
       action,
     );
   }
   const actions = write &&
     client && [
       client.connected &&
-        confirmedButton("disconnect", "The client keeps its session, and will probably connect again."),
+        confirmedButton("disconnect", client, "The client keeps its session, and will probably connect again."),
       confirmedButton(
         "expire",
+        client,
         `The client loses its session, its watches and ${plural(client.ephemeralCount, "ephemeral znode")}. Another client can take its locks before it notices.`,
       ),
       client.address && limitLink(selectorOf(client)),
@@ -67,6 +65,16 @@ function SessionCard({ session, write, all }) {
     [all, actions],
     result.error?.code === "NONODE" ? empty("This session has ended") : loaded(result, sessionFacts),
   );
+}
+
+/**
+ * Without a connection, only an ephemeral may tell whose session this is.
+ * @param {SessionReport} client
+ */
+function clientName(client) {
+  const [ephemeral] = client.ephemerals;
+  if (!client.address) return ephemeral ? `the owner of ${brief(ephemeral)}` : "a client without a connection";
+  return `${brief(provedIdentities(client).join(", "), 60) || "the client"} at ${addressOf(client)}`;
 }
 
 /**
@@ -83,7 +91,7 @@ function sessionFacts(client) {
   return [
     facts("facts", {
       Address: client.connected
-        ? span("row", span("mono", client.address), `on server ${client.server}`, limitBadge(client))
+        ? span("row", span("mono", addressOf(client)), `on server ${client.server}`, limitBadge(client))
         : noConnection(client.complete),
       Identities: span("mono", visible(client.identities.join(", ")) || "–"),
       Timeout: client.timeoutMillis ? duration(client.timeoutMillis) : "–",
@@ -92,7 +100,7 @@ function sessionFacts(client) {
       details(
         "note",
         summary("", plural(client.ephemeralCount, "ephemeral znode")),
-        client.ephemerals.map((path) => div("", znodeCell({ path }))),
+        client.ephemerals.map((path) => div({ key: path }, znodeCell({ path }))),
       ),
   ];
 }

@@ -41,7 +41,7 @@ export function Sessions({ query }) {
         }),
       ],
       loaded(result, ({ sessions, next, complete }) => [
-        dataTable(sessions, "No session matches", [
+        dataTable(sessions, (row) => row.session, "No session matches", [
           ["Client", clientCell],
           ["Session", (row) => row.session, "mono"],
           ["Connected", (row) => (row.connectedSince ? `since ${moment(row.connectedSince)}` : noConnection(complete))],

@@ -17,7 +17,7 @@ export function Subtrees() {
         card(
           "Largest subtrees",
           null,
-          dataTable(largest, "The tree is empty", [
+          dataTable(largest, (row) => row.path, "The tree is empty", [
             ["Subtree", znodeCell],
             ["Znodes", (row) => barCell(whole(row.znodes), row.znodes / znodes), "number"],
             ["Data", (row) => barCell(size(row.bytes), row.bytes / bytes), "number"],
@@ -26,7 +26,7 @@ export function Subtrees() {
         card(
           "Most watched subtrees",
           null,
-          dataTable(watched, "There are no watches", [
+          dataTable(watched, (row) => row.path, "There are no watches", [
             ["Subtree", znodeCell],
             ["Watches", (row) => barCell(whole(row.watches), row.watches / watches), "number"],
           ]),

@@ -60,20 +60,23 @@ function Tables({ report, query }) {
    * @template {Rate} T
    * @param {string} title
    * @param {T[]} rows
+   * @param {(row: T) => unknown} subject
    * @param {import("../ui/parts.js").Column<T>[]} columns
    */
-  const ranking = (title, rows, columns) =>
+  const ranking = (title, rows, subject, columns) =>
     card(
       title,
       paused && "paused",
-      dataTable(rows.toSorted((one, other) => other[by] - one[by]).slice(0, ROWS_MAX), "No requests in this time", [
-        ...columns,
-        ...rateColumns(total, by),
-      ]),
+      dataTable(
+        rows.toSorted((one, other) => other[by] - one[by]).slice(0, ROWS_MAX),
+        subject,
+        "No requests in this time",
+        [...columns, ...rateColumns(total, by)],
+      ),
     );
   return [
     !query.session &&
-      ranking("Clients", clients, [
+      ranking("Clients", clients, (row) => [row.session, row.address], [
         ["Client", (row) => clientCell(row, kept)],
         [
           "Mostly",
@@ -83,18 +86,19 @@ function Tables({ report, query }) {
       ]),
     div(
       "columns",
-      ranking("Paths", paths, [["Path", pathCell]]),
+      ranking("Paths", paths, (row) => row.path, [["Path", pathCell]]),
       div(
         "stack",
         servers.length > 1 &&
           ranking(
             "Servers",
             servers.filter((row) => !row.problem).map((row) => ({ ...total, ...row })),
+            (row) => row.server,
             [["Server", (row) => `Server ${row.server}`]],
           ),
-        ranking("Subtrees", subtrees, [["Subtree", pathCell]]),
+        ranking("Subtrees", subtrees, (row) => row.path, [["Subtree", pathCell]]),
         !query.session &&
-          ranking("Identities", identities, [
+          ranking("Identities", identities, (row) => row.identity, [
             [
               "Identity",
               ({ identity }) => a({ class: "mono", href: link("load", { ...kept, identity }) }, brief(identity)),

@@ -14,13 +14,16 @@ const PERIOD_MILLIS = 500;
 /** Nothing is green by an older call. With the server's cache, that makes two seconds. */
 const RECENT_MILLIS = 1750;
 
+/** An answer that took longer never counts. */
+const CALL_MILLIS_MAX = 3000;
+
 /** Members that see the same event within this time share a line. */
 const SAME_EVENT_MILLIS = 5000;
 
 /** @param {ViewProps} props */
 export function Overview({ server }) {
   const result = useCall("overview", {}, PERIOD_MILLIS);
-  const recent = useRecent(result.asked);
+  const recent = useRecent(result);
   // A call of its own, because a silent member delays it.
   const outlook = useCall("outlook", {}, 2000);
   const charts = outlook.value?.charts ?? [];
@@ -79,16 +82,19 @@ export function Overview({ server }) {
 }
 
 /**
- * Whether a call that began at this time still counts. The view is drawn again when that ends.
- * @param {number} [asked]
+ * Whether the last answer still counts. The view is drawn again when that ends.
+ * On a slow link, an answer also counts for its own way and for the way of the next answer.
+ * @param {{asked?: number, answered?: number}} result
  */
-function useRecent(asked) {
-  const [expired, setExpired] = useState(asked);
+function useRecent({ asked = 0, answered = Number.POSITIVE_INFINITY }) {
+  const took = answered - asked;
+  const end = took > CALL_MILLIS_MAX ? 0 : asked + RECENT_MILLIS + 2 * took;
+  const [expired, setExpired] = useState(0);
   useEffect(() => {
-    const timer = setTimeout(() => setExpired(asked), (asked ?? 0) + RECENT_MILLIS - performance.now());
+    const timer = setTimeout(() => setExpired(end), end - performance.now());
     return () => clearTimeout(timer);
-  }, [asked]);
-  return asked !== undefined && asked !== expired && performance.now() - asked < RECENT_MILLIS;
+  }, [end]);
+  return end !== expired && performance.now() < end;
 }
 
 /** @param {TimelineEntry[]} entries */

@@ -13,7 +13,7 @@ const PERMISSIONS = ["read", "write", "create", "delete", "admin"];
 
 /** @param {AclEntry[]} acl */
 export const aclTable = (acl) =>
-  dataTable(acl, "The ACL is empty", [
+  dataTable(acl, (entry) => [entry.scheme, entry.id], "The ACL is empty", [
     ["Identity", (entry) => visible(`${entry.scheme}:${entry.id}`), "mono"],
     [
       "Permissions",

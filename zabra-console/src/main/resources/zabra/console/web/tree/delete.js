@@ -57,14 +57,13 @@ export function DeleteDialog({ znode, close, done }) {
   return h(
     Dialog,
     {
-      title: below ? "Delete this subtree?" : "Delete this znode?",
+      title: `Delete the ${below ? "subtree" : "znode"} ${brief(path, 300)}?`,
       action: below ? `Delete ${plural(below + 1, "znode")}` : "Delete",
       danger: true,
       disposable: true,
       submit,
       close,
     },
-    p("mono", brief(path, 300)),
     p("muted", `It has version ${stat.version} and ${size(stat.bytes)} of data.`),
     stat.owner && notice("warn", "It is ephemeral. Its owner may use it as a lock, and may not notice the delete."),
     below > 0 && [
@@ -90,8 +89,7 @@ export function DeleteUnreadable({ path, close, done }) {
   }
   return h(
     Dialog,
-    { title: "Delete this znode?", action: "Delete", danger: true, submit, close },
-    p("mono", brief(path, 300)),
+    { title: `Delete the znode ${brief(path, 300)}?`, action: "Delete", danger: true, submit, close },
     notice("warn", "You may not read it, so the console cannot show its data or its owner."),
   );
 }

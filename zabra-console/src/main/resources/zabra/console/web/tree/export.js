@@ -44,8 +44,7 @@ export function ExportDialog({ znode: { path }, close }) {
   }
   return h(
     Dialog,
-    { title: "Export this subtree", action: changed ? "Save anyway" : "Export", submit, close },
-    p("mono", brief(path, 300)),
+    { title: `Export the subtree ${brief(path, 300)}`, action: changed ? "Save anyway" : "Export", submit, close },
     p(
       "muted",
       "The file has the data and the ACLs, and zabra import reads it. Containers and TTL znodes appear as persistent.",

@@ -11,7 +11,7 @@ import { a, span } from "../ui/tags.js";
 export function znodeRow(row, href, selected) {
   const [symbol, aside] = describe(row);
   return a(
-    { class: `child ${symbol}`, title: visible(row.name), href, "aria-current": selected },
+    { key: row.name, class: `child ${symbol}`, title: visible(row.name), href, "aria-current": selected },
     icon(symbol),
     span("name mono", visible(row.name)),
     span("muted", aside),

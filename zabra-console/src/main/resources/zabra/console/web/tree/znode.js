@@ -51,7 +51,7 @@ function Watchers({ path }) {
       const rows = watchers.map((each) => ({ ...each, kind: `${each.kind} watch` }));
       rows.unshift(...queue.map((each) => ({ ...each, kind: `${each.role}, asked at ${moment(each.since)}` })));
       if (owner) rows.unshift({ ...owner, kind: "owner" });
-      return dataTable(rows, "No owner, and no watcher", [
+      return dataTable(rows, (row) => row.session, "No owner, and no watcher", [
         ["Client", clientCell],
         ["Role", (row) => row.kind],
       ]);

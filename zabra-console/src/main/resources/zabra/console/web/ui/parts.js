@@ -93,11 +93,20 @@ export function choices(name, titles, selected, href) {
 /**
  * @template T
  * @param {T[]} rows
+ * @param {(row: T) => unknown} subject what a row is about. The row keeps the focus while other rows come and go
  * @param {string} ifEmpty
  * @param {Column<T>[]} columns
  */
-export function dataTable(rows, ifEmpty, columns) {
+export function dataTable(rows, subject, ifEmpty, columns) {
   if (rows.length === 0) return empty(ifEmpty);
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  /** @param {T} row rows about the same subject are numbered */
+  function keyOf(row) {
+    const name = JSON.stringify(subject(row));
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+    return `${counts.get(name)} ${name}`;
+  }
   return div(
     "scroll",
     table(
@@ -113,7 +122,7 @@ export function dataTable(rows, ifEmpty, columns) {
         "",
         rows.map((row) =>
           tr(
-            "",
+            { key: keyOf(row) },
             columns.map(([title, cell, style]) => td({ class: style, "aria-description": title }, cell(row))),
           ),
         ),
