@@ -204,6 +204,8 @@ class ConsoleHistoryTest {
         access("rehearse", "protect /");
         ann("set", "/a", "new");
         assertThat(history(anybody, "/a")).containsExactly("set old>new", "create >old");
+        assertThat(anybody.call("children", "{'path':'/','filter':'z','after':'','deep':true}"))
+                .contains("'unreadable':0");
 
         access("apply", "protect /closed");
         assertThat(Run.of("access", "confirm", config()).code()).isZero();

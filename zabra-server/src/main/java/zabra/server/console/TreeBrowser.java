@@ -9,6 +9,7 @@ import zabra.json.JsonObject;
 import zabra.peer.access.AccessControl;
 import zabra.peer.access.ClientAccess;
 import zabra.peer.access.Need;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
@@ -79,7 +80,9 @@ public final class TreeBrowser {
         ZnodeView view = new ZnodeView();
         int unreadable = 0;
         for (String parent = search.nextParent(); parent != null; parent = search.nextParent()) {
-            if (!visit(parent, view, identities, search.childrenOf(parent), search::isFull)) {
+            // The znode of the access rules is closed also in a rehearsal, and has no data below.
+            if (!visit(parent, view, identities, search.childrenOf(parent), search::isFull)
+                    && !parent.equals(StoredAccess.PATH)) {
                 unreadable++;
             }
         }
