@@ -1,6 +1,4 @@
 package zabra.simulator.machine;
-import zabra.protocol.snapshot.EmptyVisitor;
-import zabra.storage.SnapshotReader;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import zabra.peer.durable.RecoveredState;
 import zabra.protocol.Slice;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.simulator.check.Violation;
 import zabra.storage.Backup;
@@ -22,6 +21,7 @@ import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
 import zabra.storage.ReplacedData;
 import zabra.storage.SimulatedDisk;
+import zabra.storage.SnapshotReader;
 import zabra.storage.Snapshots;
 import zabra.storage.TrialDisk;
 import zabra.storage.TxnLogReader;

@@ -219,6 +219,7 @@ final class GreedyClientsTest {
                         "unread",
                         "watches",
                         "identities",
+                        "limits",
                         "connections")) {
             Await.until(
                     member + " has released all memory of " + kind,
