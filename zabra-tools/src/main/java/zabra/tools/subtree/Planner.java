@@ -273,7 +273,7 @@ final class Planner {
         if (self.live == null) {
             return rights.mayWriteChildren(acl) || rights.isReadOnly(acl);
         }
-        return rules.overwrite() && self.lastAcl == null
+        return (rules.overwrite() && self.lastAcl == null)
                 ? rights.mayWriteChildren(acl)
                 : mayWriteChildrenNow(self);
     }

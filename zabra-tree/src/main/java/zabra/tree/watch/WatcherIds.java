@@ -49,7 +49,7 @@ final class WatcherIds extends Ids<Watcher> {
     }
 
     static long weightOf(String path) {
-        return WATCH_BYTES + path.length();
+        return (long) WATCH_BYTES + path.length();
     }
 
     long missingWeight(int id) {
