@@ -22,6 +22,7 @@ import zabra.peer.tenant.Resource;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.RequestHeader;
+import zabra.protocol.SetWatches;
 
 /** Which connections have a share in a limit, and what the shares cost. */
 final class LimitSharesTest {
@@ -155,6 +156,43 @@ final class LimitSharesTest {
                                         .writeInt(0)
                                         .writeInt(0));
         assertThat(active(0).used().get(Resource.WATCHES)).isOne();
+    }
+
+    private Client returnTo(Client owner) {
+        Client client = server.new Client();
+        client.connect(owner.sessionId, owner.password);
+        server.pass(5);
+        client.frames();
+        return client;
+    }
+
+    private static void restoreWatch(Client client, String missing) {
+        var watches =
+                new SetWatches(0, List.of(), List.of(missing), List.of(), List.of(), List.of());
+        client.request(-8, OpCode.SET_WATCHES, out -> watches.write(out, OpCode.SET_WATCHES));
+    }
+
+    /** After this, the client gets its session only after its watches. */
+    private void failToRestoreWatches(Client owner) {
+        Client client = returnTo(owner);
+        for (int i = 0; !client.transport.closed; i++) {
+            restoreWatch(client, "/" + "n".repeat(100_000) + i);
+        }
+        client.connection.onClosed();
+        server.pass(1_000);
+    }
+
+    @Test
+    void watchesWaitForALimitBeforeTheClientHasItsSession() {
+        Client owner = server.connect();
+        failToRestoreWatches(owner);
+        limit(1, _ -> "address=127.0.0.1 requests=1");
+        Client returned = returnTo(owner);
+        IntStream.range(0, 3).forEach(i -> restoreWatch(returned, "/missing" + i));
+        assertThat(server.failures).isEmpty();
+        assertThat(errors(returned)).containsExactly(OK, OK);
+        server.pass(1_000);
+        assertThat(errors(returned)).containsExactly(OK);
     }
 
     @Test

@@ -191,7 +191,10 @@ final class Admission {
 
     /** How much longer a request may wait unless the server finds a ping. */
     private long patienceMillis(int bytes) {
-        int timeout = connection.session().timeoutMillis();
+        int timeout =
+                connection.session() == null
+                        ? connection.handle.timeoutBeforeLoginMillis()
+                        : connection.session().timeoutMillis();
         long silent = connection.pings.silentMillis();
         if (!connection.input.hasRoom(true)) {
             // The server cannot see the client's pings.
