@@ -26,6 +26,8 @@ import zabra.protocol.SetWatches;
 
 /** Which connections have a share in a limit, and what the shares cost. */
 final class LimitSharesTest {
+    private static final int EPHEMERAL = 1;
+
     private final PeerHarness server = new PeerHarness(MemoryLimits.ofHeap(32 << 20));
     private final Client admin = login(server.connect(), "admin");
 
@@ -193,6 +195,23 @@ final class LimitSharesTest {
         assertThat(errors(returned)).containsExactly(OK, OK);
         server.pass(1_000);
         assertThat(errors(returned)).containsExactly(OK);
+    }
+
+    @Test
+    void ephemeralsCountAlthoughTheSessionComesAfterTheWatches() {
+        limit(1, _ -> "path=/a ephemerals=1 watches=9");
+        Client owner = server.connect();
+        owner.request(1, OpCode.CREATE, PeerHarness.createBody("/a/first", "", EPHEMERAL));
+        assertThat(errors(owner)).containsExactly(OK);
+        failToRestoreWatches(owner);
+        owner.connection.onClosed();
+
+        Client returned = returnTo(owner);
+        restoreWatch(returned, "/a/missing");
+        returned.request(1, OpCode.CREATE, PeerHarness.createBody("/a/second", "", EPHEMERAL));
+        assertThat(errors(returned)).containsExactly(OK, ErrorCode.SYSTEMERROR);
+        assertThat(active(0).used().get(Resource.WATCHES)).isOne();
+        assertThat(active(0).sessions()).isOne();
     }
 
     @Test

@@ -67,6 +67,12 @@ final class Admission {
         version = -1;
     }
 
+    /** Limits that were selected without the session have not counted its ephemerals. */
+    void sessionAttached() {
+        limits.release();
+        version = -1;
+    }
+
     private void select(TenantLimits.Version now) {
         version = now.number();
         if (now.limits().isEmpty() && limits.isEmpty()) {

@@ -153,6 +153,9 @@ final class SessionHandshake {
     /** The replica has done the step. */
     void opened() {
         connection.moveTo(returning == null ? ConnectionState.OPEN : ConnectionState.LOGIN);
+        if (returning == null && !newSession) {
+            connection.admission.sessionAttached();
+        }
         connection.waits.end(WaitReason.SESSION);
         connection.resumeSoon();
     }

@@ -364,7 +364,7 @@ public final class ClientLimits {
         }
     }
 
-    /** The connection is closed. */
+    /** Gives up all limits until the next {@link #select}. */
     public void release() {
         releasePending(Long.MAX_VALUE);
         keepOnly(LimitSet.NONE);
