@@ -113,8 +113,8 @@ final class OwnWrites {
         waitingDeletes++;
         waiting.inOrder(() -> {
             waitingDeletes--;
-            lastDeleteZxid =
-                    Math.max(lastDeleteZxid, propose(0, 0, OpCode.DELETE_CONTAINER, record(body)));
+            long zxid = propose(0, 0, OpCode.DELETE_CONTAINER, record(body));
+            lastDeleteZxid = zxid == 0 ? lastDeleteZxid : zxid;
         });
     }
 
@@ -125,10 +125,11 @@ final class OwnWrites {
      * faster than they go.
      */
     int roomForDeletes() {
-        // A proposal of an earlier epoch may never be applied.
+        // A delete from an earlier epoch, or from before a restore, may never be applied.
         boolean unapplied =
                 tree.lastZxid() < lastDeleteZxid
                         && proposer.isPrimary()
+                        && lastDeleteZxid < proposer.nextZxid()
                         && Zxid.epoch(lastDeleteZxid) == Zxid.epoch(proposer.nextZxid());
         if (waitingDeletes == 0 && !unapplied) {
             long others =
