@@ -17,6 +17,17 @@ final class TerminalPathsTest extends UndoFixture {
         assertThat(terminal.out() + terminal.err()).as(line).contains(SHOWN).doesNotContain(NAME);
     }
 
+    /** As in ZooKeeper, a script finds the name of a sequential znode on standard error. */
+    @Test
+    void aPipeGetsTheTrueNameFromTheShellsStandardError() throws Exception {
+        app.create(root, null).await();
+        String path = root + "/" + NAME;
+        assertThat(run(0, "shell LIVE create " + path).err()).contains("Created " + path);
+        assertThat(run(1, "shell LIVE create " + path).err()).contains(path);
+        assertShown("shell LIVE create -s @/" + NAME);
+        assertShown("shell LIVE create @/" + NAME);
+    }
+
     @Test
     void onlyATerminalGetsEscapes() throws Exception {
         String start = Zxid.toString(app.create(root, null).await().stat().czxid());

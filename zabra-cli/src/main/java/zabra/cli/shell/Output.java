@@ -31,7 +31,7 @@ final class Output {
     Output(PrintWriter out, PrintWriter err, boolean json, boolean attended, boolean coloured) {
         this.attended = attended;
         this.out = out;
-        this.err = TerminalWriter.forCodes(err);
+        this.err = err;
         this.json = json;
         this.coloured = coloured;
     }
@@ -71,7 +71,7 @@ final class Output {
     /** For people, on standard error: what else there is to say. */
     synchronized void note(String text) {
         if (!json) {
-            err.println(Printable.lines(text));
+            err.println(text);
         }
     }
 
@@ -112,8 +112,10 @@ final class Output {
                 fact("path", path);
             }
             fact("message", message);
+        } else if (!message.isEmpty() && coloured) {
+            TerminalWriter.forCodes(err).println(Colour.RED.of(Printable.lines(message)));
         } else if (!message.isEmpty()) {
-            err.println(paint(Colour.RED, Printable.lines(message)));
+            err.println(message);
         }
     }
 
