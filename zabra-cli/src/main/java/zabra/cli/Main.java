@@ -85,7 +85,8 @@ public final class Main {
         commandLine.setOut(out);
         commandLine.setErr(err);
         commandLine.setExecutionStrategy(parsed -> {
-            // The help has colours, and no text of clients. Without a command, the help follows.
+            // The help has colours, and no text of clients, so it is not escaped. Without a
+            // subcommand, the help goes to standard error.
             Integer helped = CommandLine.executeHelpRequest(parsed);
             if (helped != null) {
                 return helped;

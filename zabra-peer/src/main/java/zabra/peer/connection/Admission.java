@@ -214,8 +214,8 @@ final class Admission {
             return Math.min(patience, untilFrozen);
         }
         // Each request that runs renews the session, so all requests of a frozen client must run
-        // soon. The machine of a frozen process still takes thousands of short replies, and its
-        // locks must not last that long.
+        // soon. The machine of a frozen process still takes thousands of short replies. So a silent
+        // client with ephemerals counts as frozen, even if it takes its replies.
         return hasEphemerals() || unreadMillis() >= frozenMillis ? 0 : patience;
     }
 

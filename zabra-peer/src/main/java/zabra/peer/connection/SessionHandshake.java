@@ -27,7 +27,7 @@ final class SessionHandshake {
     private final Transport transport;
     private int charged;
 
-    /** The request of a returning client until it has logged in; otherwise null. */
+    /** The request of a returning client until the second step; otherwise null. */
     private ConnectRequest returning;
 
     /** The monotonic time at which that request came. */

@@ -21,8 +21,9 @@ public final class WatchLimit {
     /** A connection may take all but an eighth of the room that the others leave. */
     private static final int ROOM_PARTS = 8;
 
-    // These watches may exceed the limit by so many sixteenths of the working part. So each kind
-    // still has room when the kinds before it have used up theirs.
+    // How far restored watches, the watches of a modest connection, and any watches may exceed the
+    // limit, in sixteenths of the working part. The numbers rise, so that restored watches leave
+    // room for modest connections, and both leave room for a cache that sets its watches again.
     private static final int RESTORED_RESERVES = 2;
     private static final int MODEST_RESERVES = 3;
     private static final int RESERVES_MAX = 4;
@@ -101,7 +102,7 @@ public final class WatchLimit {
                 && (excess <= MODEST_RESERVES * reserveBytes || toDisconnect() != null);
     }
 
-    /** Whether a larger leak than that will give up its room for the watches. */
+    /** Whether a leak above this size exists, whose disconnection would make room. */
     private boolean displacesLeak(long aboveBytes, long excess) {
         return excess <= borrowedBytesMax() && leakedBytes() > aboveBytes;
     }

@@ -119,8 +119,8 @@ final class OwnWrites {
     }
 
     /**
-     * How often {@link #deleteContainer} may be called now. A round of deletes begins when the tree
-     * has the last one, so a client's write waits behind one round at most. A round has two more
+     * How many deletes may begin now. A round of deletes begins when the tree has applied the
+     * previous round, so a client's write waits behind one round at most. A round has two more
      * deletes for each other write during the last round, so that clients cannot create such znodes
      * faster than they go.
      */

@@ -47,7 +47,8 @@ public final class ActiveLimit {
     }
 
     /**
-     * Whether the request needs a share in it. A ping counts only as a sign of its session.
+     * Whether the request needs a share in this limit. A ping needs one only if the limit counts
+     * sessions.
      *
      * @param request null for one whose paths are not known yet
      */

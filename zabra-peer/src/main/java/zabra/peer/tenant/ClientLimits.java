@@ -106,7 +106,7 @@ public final class ClientLimits {
     }
 
     public boolean isEmpty() {
-        // A new share enters the shares before it leaves the unused limits.
+        // Reads the fields in this order, because join() adds the share first.
         return unused.isEmpty() && shares.length == 0;
     }
 

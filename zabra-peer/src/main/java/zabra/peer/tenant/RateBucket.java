@@ -11,7 +11,7 @@ final class RateBucket {
     private double tokens;
     private long filledMillis;
 
-    /** When the last debt has begun. */
+    /** When the bucket last went into debt. */
     private long debtSinceMillis;
 
     RateBucket(long perSecond, long nowMillis) {

@@ -150,7 +150,8 @@ final class Trial implements Step.Visitor {
                         node.kind(),
                         node.ttlMillis(),
                         length > 0))) {
-            // The zeros meet a full quota. Many of them could make the request too long.
+            // Zeros replace the data, so that a full quota refuses the create. Their number is
+            // limited, so that the request is not too long.
             byte[] zeros = new byte[Math.min(length, StepWriter.BYTES_MAX / 2)];
             isSent =
                     add(

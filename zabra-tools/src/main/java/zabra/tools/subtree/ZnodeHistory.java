@@ -204,7 +204,7 @@ final class ZnodeHistory {
             aclTouched |= own;
             ownAversion = own ? change.number() : -1;
         }
-        // An interrupted undo leaves an ACL that nobody wants to keep.
+        // A narrowed ACL comes from an interrupted undo, and counts as no other client's change.
         boolean temporary =
                 change.kind() != SortedChanges.Kind.SET && Rights.isNarrowed(change.acl());
         if (!own && without != null && !replaced && !temporary) {
