@@ -381,6 +381,33 @@ final class WatchMemoryTest {
         assertThat(returned.xids()).containsExactly(-1, 1);
     }
 
+    @Test
+    void aSilentClientKeepsItsSessionIfItsWatchesFitAtLast() {
+        List<String> tooMany = IntStream.range(0, 100).mapToObj(i -> LONG + i).toList();
+        int timeoutMillis = writer.connection.session().timeoutMillis();
+        for (int millis = 0; millis < 2 * timeoutMillis - 2_000; millis += 1_000) {
+            returnWith(tooMany).connection.onClosed();
+            harness.pass(1_000);
+        }
+        assertThat(returnWith(List.of("/a")).errors()).containsExactly(ErrorCode.OK);
+        for (int millis = 0; millis < timeoutMillis / 3; millis += 500) {
+            harness.pass(500);
+        }
+        assertThat(hasSession(writer)).isTrue();
+    }
+
+    @Test
+    void aSilentConnectionThatHasRestoredItsWatchesEndsAtTheNextReturn() {
+        returnWith(IntStream.range(0, 100).mapToObj(i -> LONG + i).toList()).connection.onClosed();
+        harness.pass(1_000);
+        PeerHarness.Client silent = returnWith(List.of("/a"));
+        harness.pass(500);
+        harness.pass(500);
+
+        assertThat(returnWith(List.of("/a")).errors()).containsExactly(ErrorCode.OK);
+        assertThat(silent.transport.aborted).isTrue();
+    }
+
     /** Charges other memory, until this percentage of the stored part is in use. */
     private void fillTo(int percent) {
         long bytes = harness.peer.budget().limits().storedBytesMax() * percent / 100;

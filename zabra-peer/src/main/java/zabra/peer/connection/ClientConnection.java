@@ -87,7 +87,7 @@ public final class ClientConnection implements ClientHandle.Connection {
         turn = new Turn(lane, context.clock, waits);
         load = new LoadRecorder(this, scheduler);
         admission = new Admission(this, scheduler);
-        handshake = new SessionHandshake(this, context, transport);
+        handshake = new SessionHandshake(this, scheduler, transport);
         sender = new ReplySender(this, scheduler);
         pings = new Pings(this, scheduler);
         dispatcher = new RequestDispatcher(this, scheduler);

@@ -22,7 +22,11 @@ final class SessionHandshake {
 
     private static final int SECURE_BYTES = 8 << 10;
 
+    /** A client that sends nothing for this long has sent all its watches. */
+    private static final int QUIET_MILLIS = 500;
+
     private final ClientConnection connection;
+    private final Lane scheduler;
     private final ConnectionContext context;
     private final Transport transport;
     private int charged;
@@ -43,9 +47,13 @@ final class SessionHandshake {
     /** Whether the second step waits for the client's watches. */
     private boolean awaitsWatches;
 
-    SessionHandshake(ClientConnection connection, ConnectionContext context, Transport transport) {
+    /** Whether watches have come since the last call of {@link #resumeIfQuiet}. */
+    private boolean gotWatches;
+
+    SessionHandshake(ClientConnection connection, Lane scheduler, Transport transport) {
         this.connection = connection;
-        this.context = context;
+        this.scheduler = scheduler;
+        this.context = scheduler.context;
         this.transport = transport;
     }
 
@@ -115,6 +123,7 @@ final class SessionHandshake {
     boolean answersWithoutSession(boolean restoresWatches) {
         // Clients send all their watches before any other request.
         awaitsWatches &= restoresWatches;
+        gotWatches = restoresWatches;
         if (mayResume()) {
             loginAnswered();
             return false;
@@ -158,6 +167,26 @@ final class SessionHandshake {
         }
         connection.waits.end(WaitReason.SESSION);
         connection.resumeSoon();
+        if (awaitsWatches) {
+            scheduler.schedule(this::resumeIfQuiet, QUIET_MILLIS);
+        }
+    }
+
+    /** The client's first ping could come after the end of its session. */
+    private void resumeIfQuiet() {
+        if (!awaitsWatches || !connection.isOpen()) {
+            return;
+        }
+        if (gotWatches
+                || !connection.input.isEmpty()
+                || connection.flow().isPaused()
+                || connection.flow().inFlight() > 0) {
+            gotWatches = false;
+            scheduler.schedule(this::resumeIfQuiet, QUIET_MILLIS);
+        } else {
+            awaitsWatches = false;
+            loginAnswered();
+        }
     }
 
     /** The socket is closed. */

@@ -136,7 +136,9 @@ final class ResponderTest {
     void watchesThatDoNotFitCloseTheConnection() {
         server.account(MemoryKind.TREE).set(1L << 30);
         server.shared.budget().divide();
-        setWatches(List.of("/" + "a".repeat(900_000)), List.of());
+        // Restored watches may take an eighth of the working part beyond their limit.
+        int bytes = (int) server.shared.budget().limits().workingBytes() / 4;
+        setWatches(List.of("/" + "a".repeat(bytes)), List.of());
         assertAbortedWithoutAnswer();
         assertThat(server.told).containsExactly("WATCHER");
     }
