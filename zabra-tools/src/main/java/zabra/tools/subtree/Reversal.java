@@ -185,14 +185,18 @@ final class Reversal {
             throws IOException, InterruptedException {
         Node original = original(history);
         boolean unfinished = Rights.isStillOpen(live, original) || Rights.isNarrowed(live.acl());
-        Slice data =
-                history.dataTouched && (rules.overwrite() || history.ownsData(live))
-                        ? original.data()
-                        : live.data();
         List<Acl> acl =
                 history.aclTouched && (rules.overwrite() || history.ownsAcl(live) || unfinished)
                         ? original.acl()
                         : live.acl();
+        // Another session may have opened the ACL since, for data that was no secret.
+        boolean mayReturn =
+                history.ownsData(live)
+                        && (history.before == null || !Rights.hidesMore(history.before.acl(), acl));
+        Slice data =
+                history.dataTouched && (rules.overwrite() || mayReturn)
+                        ? original.data()
+                        : live.data();
         Node wanted = live.with(data, acl, history.takenSequence);
         planner.enter(wanted, live);
         if (!history.isAsBefore(wanted)) {

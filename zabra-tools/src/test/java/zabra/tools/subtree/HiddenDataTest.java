@@ -3,6 +3,7 @@ package zabra.tools.subtree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -260,6 +261,17 @@ final class HiddenDataTest {
                     .withMessageContainingAll(root, "without a login");
         }
         assertThat(look()).isEqualTo(before);
+    }
+
+    @Test
+    void anOldSecretStaysAwayFromAnAclThatAnotherSessionHasOpened() throws Exception {
+        createWanted("ann:cdrwa");
+        spoil("all:cdrwa", true);
+        clients.get("root").setAcl(root, acl("all:r ann:cdrwa"), -1).await();
+        assertThatThrownBy(() -> merge(Way.TAKE_BACK, "root", Integer.MAX_VALUE))
+                .as("the znode is a leftover")
+                .hasMessageContaining("other data");
+        assertThat(look().get("")).doesNotContain("wanted data");
     }
 
     @Test
