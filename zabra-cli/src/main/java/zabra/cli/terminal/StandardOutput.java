@@ -22,6 +22,9 @@ public final class StandardOutput extends OutputStream {
     private volatile IOException failure;
     private volatile boolean lost;
 
+    /** Runs before the next write; null for nothing. */
+    private volatile Runnable beforeWrite;
+
     /** For a caller that reports the exceptions. */
     public StandardOutput() {
         this(_ -> {}, true);
@@ -56,6 +59,10 @@ public final class StandardOutput extends OutputStream {
             }
             return;
         }
+        if (beforeWrite != null) {
+            beforeWrite.run();
+            beforeWrite = null;
+        }
         try {
             out.write(bytes, offset, length);
         } catch (IOException e) {
@@ -78,8 +85,16 @@ public final class StandardOutput extends OutputStream {
         }
     }
 
-    /** If the output is a file, leaves that file to its owner and its group, or gives a warning. */
+    /**
+     * If the output is a file, leaves that file to its owner and its group, or gives a warning.
+     * That happens at the first write, because a command that fails earlier may share the file of a
+     * log.
+     */
     public void closeToOthers(Consumer<String> warning) {
+        beforeWrite = () -> closeFile(warning);
+    }
+
+    private static void closeFile(Consumer<String> warning) {
         try {
             if (Files.isRegularFile(FILE)) {
                 FileAccess.closeToOthers(FILE);
