@@ -78,8 +78,21 @@ final class RoomScenariosTest {
         write(150);
 
         assertAllServeWithoutRestart();
-        assertThat(ensemble.machines())
-                .allSatisfy(each -> assertThat(files(each, "snapshot.")).hasSizeGreaterThan(2));
+    }
+
+    /** Writes that outrun the snapshots can cost retained snapshots. These writes do not. */
+    @Test
+    void aFullDiskKeepsTheRetainedSnapshots() {
+        start(small(Purge.UNSET, true));
+        for (int i = 0; i < 90; i++) {
+            write(1);
+            ensemble.run(100);
+            if (i >= 30) {
+                assertThat(ensemble.machines())
+                        .allSatisfy(
+                                each -> assertThat(files(each, "snapshot.")).hasSizeGreaterThan(2));
+            }
+        }
     }
 
     @Test
