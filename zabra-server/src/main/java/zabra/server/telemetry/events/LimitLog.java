@@ -60,9 +60,9 @@ public final class LimitLog {
                             + " Set fewer, or "
                             + MORE_MEMORY;
             case WATCHER ->
-                    "Closing the connection of {}: it watches too many paths that do not exist, or"
-                            + " the watches that it restores do not fit into the memory budget. Its"
-                            + " session expires unless a server has room for them. Set fewer, or "
+                    "Closing the connection of {}: the memory budget has no room for the watches"
+                        + " that it restores, or for its watches on paths that do not exist. Its"
+                        + " session expires unless a server has room for them. Set fewer, or "
                             + MORE_MEMORY;
             case IDENTITIES ->
                     "Refusing an authentication of {}: its identities exceed memory.identityBytes,"
