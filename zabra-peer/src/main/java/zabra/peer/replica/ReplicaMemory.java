@@ -333,8 +333,8 @@ public final class ReplicaMemory {
     }
 
     /** On a leader: a learner has reported its {@link #roomBesideWatches}. */
-    void learnerHasRoom(long bytes, long nowMillis) {
-        treeRoom.add(bytes, nowMillis);
+    void learnerHasRoom(long bytes) {
+        treeRoom.add(bytes, ports.clock().monotonicMillis());
     }
 
     /**

@@ -421,9 +421,7 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void touched(long learner, List<SessionTouch> touches, long askedMillis) {
         parts.leaderSessions().touched(learner, touches, askedMillis);
-        long nowMillis = parts.ports().clock().monotonicMillis();
-        TreeRoomEntry.find(touches)
-                .ifPresent(bytes -> parts.memory().learnerHasRoom(bytes, nowMillis));
+        TreeRoomEntry.find(touches).ifPresent(parts.memory()::learnerHasRoom);
     }
 
     @Override
