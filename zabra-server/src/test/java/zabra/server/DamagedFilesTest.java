@@ -3,10 +3,12 @@ package zabra.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -177,17 +179,27 @@ final class DamagedFilesTest extends RealMembers {
     void aLogThatComesBackWhileTheServerWaitsIsLoaded() throws Exception {
         begin(3);
         stop();
-        String log = files(3, "log.").keySet().iterator().next();
-        Path away = Files.copy(data(3).resolve(log), directory.resolve("away"));
+        // Only the voter with the newest snapshot reads its files again. A voter that has joined
+        // late has a newer snapshot than the others.
+        int chosen = 1;
+        for (int sid = 2; sid <= 3; sid++) {
+            chosen = newestSnapshot(sid).compareTo(newestSnapshot(chosen)) >= 0 ? sid : chosen;
+        }
+        String log = files(chosen, "log.").keySet().iterator().next();
+        Path away = Files.copy(data(chosen).resolve(log), directory.resolve("away"));
         for (int sid = 1; sid <= 3; sid++) {
             loseLog(sid);
         }
-        start(3);
-        Files.move(away, data(3).resolve(log));
+        start(chosen);
+        Files.move(away, data(chosen).resolve(log));
 
-        start(1);
-        start(2);
+        start(chosen % 3 + 1);
+        start((chosen + 1) % 3 + 1);
         assertHasData(1);
+    }
+
+    private String newestSnapshot(int sid) throws IOException {
+        return Collections.max(files(sid, "snapshot.").keySet());
     }
 
     @Test
