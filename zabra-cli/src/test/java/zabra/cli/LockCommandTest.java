@@ -312,8 +312,9 @@ final class LockCommandTest {
         server.close();
         Run run = command.end();
         assertThat(run.code()).isEqualTo(76);
+        // On a busy machine the watchdog may send SIGKILL first, and say so.
         assertThat(run.err())
-                .startsWith("zabra: lost the lock /locks/a: the servers have not confirmed");
+                .contains("zabra: lost the lock /locks/a: the servers have not confirmed");
         assertThat(running(ids)).isEmpty();
         assertThat(home.resolve("terms")).hasSize(1);
     }
