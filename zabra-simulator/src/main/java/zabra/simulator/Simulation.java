@@ -1,7 +1,9 @@
 package zabra.simulator;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -22,6 +24,7 @@ import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
 import zabra.simulator.world.World;
+import zabra.storage.StoredHistory;
 import zabra.tree.DataTree;
 
 /**
@@ -361,6 +364,9 @@ public final class Simulation {
             settle("not after a trial of access rules");
         }
         machines.forEach(machine -> checks.settled(machine.name(), machine.tree()));
+        Map<String, StoredHistory> files = new LinkedHashMap<>();
+        machines.forEach(machine -> files.put(machine.name(), machine.storedHistory()));
+        checks.searchLogs(files);
         trace.line("simulation", "is settled");
         restartAll();
     }

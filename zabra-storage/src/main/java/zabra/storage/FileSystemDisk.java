@@ -245,11 +245,15 @@ public final class FileSystemDisk implements Disk {
         if (exists(to)) {
             FileAccess.copy(path(to), path(from));
         }
-        Files.move(
-                path(from),
-                path(to),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        try {
+            Files.move(
+                    path(from),
+                    path(to),
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        } catch (FileSystemException e) {
+            throw NoRoomException.from(path(to), e.getReason(), e).orElse(e);
+        }
     }
 
     @Override

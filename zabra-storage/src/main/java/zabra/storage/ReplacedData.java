@@ -90,9 +90,9 @@ public final class ReplacedData {
         return false;
     }
 
-    /** Whether a log, or a file of an unfinished copy, belongs into the directory of the logs. */
+    /** Whether a file belongs into the directory of the logs, also with a prefix. */
     public static boolean belongsToLogs(String name) {
-        return LinkedFiles.belongsToLogs(name);
+        return LinkedFiles.belongsToLogs(name) || OlderSeries.isLog(name);
     }
 
     /** Removes data, and runs the given step first. */

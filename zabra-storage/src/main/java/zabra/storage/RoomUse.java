@@ -2,6 +2,7 @@ package zabra.storage;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -35,8 +36,14 @@ public record RoomUse(long ownBytes, long unneededBytes, long olderBytes, long c
             throws IOException {
         List<StorageNames.Named> newestFirst = StorageNames.snapshots(snapshots);
         long newest = newestFirst.isEmpty() ? -1 : newestFirst.getFirst().zxid();
-        long oldestKept = newestFirst.size() < retain ? -1 : newestFirst.get(retain - 1).zxid();
-        RoomUse sum = new RoomUse(0, 0, 0, 0);
+        WholeHistory whole = new WholeHistory(snapshots, logs);
+        long oldestKept =
+                whole.snapshots().stream()
+                        .skip(retain - 1L)
+                        .mapToLong(StorageNames.Named::zxid)
+                        .findFirst()
+                        .orElse(-1);
+        RoomUse sum = ofSeries(volume, snapshots, logs, whole, oldestKept);
         if (snapshots.volume().equals(volume)) {
             Set<String> linked = LinkedFiles.originals(snapshots);
             for (StorageNames.Named each : newestFirst) {
@@ -63,6 +70,27 @@ public record RoomUse(long ownBytes, long unneededBytes, long olderBytes, long c
                                 frees && next <= oldestKept,
                                 frees && next - 1 <= newest,
                                 frees && next - 1 > newest);
+            }
+        }
+        return sum;
+    }
+
+    private static RoomUse ofSeries(
+            Object volume, Disk snapshots, Disk logs, WholeHistory whole, long oldestKept)
+            throws IOException {
+        RoomUse sum = new RoomUse(0, 0, 0, 0);
+        if (whole.files().isEmpty()) {
+            return sum;
+        }
+        Set<OlderSeries.File> unneeded = Set.copyOf(whole.before(oldestKept));
+        Set<String> linked = new HashSet<>(LinkedFiles.originals(snapshots));
+        linked.addAll(LinkedFiles.originals(logs));
+        for (OlderSeries.File file : whole.files()) {
+            Disk disk = file.isLog() ? logs : snapshots;
+            if (disk.volume().equals(volume)) {
+                boolean frees = !linked.contains(file.name());
+                long bytes = length(Disk::size, disk, file.stored());
+                sum = sum.plus(bytes, frees && unneeded.contains(file), frees, false);
             }
         }
         return sum;

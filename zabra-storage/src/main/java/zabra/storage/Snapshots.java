@@ -401,9 +401,9 @@ public final class Snapshots {
         }
     }
 
-    /** Installs a state that {@link #receive} has not read. */
+    /** Installs a state that {@link #receive} has not read, and keeps no old file. */
     public void install(StateImage image, boolean exact, BeforeRemoval before) throws IOException {
-        install(image, image, exact, before);
+        install(image, image, exact, OlderSeries.End.NONE, before);
     }
 
     /**
@@ -412,18 +412,20 @@ public final class Snapshots {
      *
      * @param tree what the image shows; see {@link #receive}
      * @param exact whether its digest is that of its last transaction; otherwise the file has none
+     * @param continued the old files stay as an {@link OlderSeries} with this end
      * @throws IOException if the disk fails; the server must then stop
      */
-    public void install(Object tree, StateImage image, boolean exact, BeforeRemoval before)
+    public void install(
+            Object tree,
+            StateImage image,
+            boolean exact,
+            OlderSeries.End continued,
+            BeforeRemoval before)
             throws IOException {
         // The file may need a deletion, and a deletion needs the lock. So the file comes first.
         String temporary = writeReceived(tree, image, digests && exact);
         try {
-            room.withRoom(() ->
-                    replaceHistory(
-                            temporary,
-                            StorageNames.received(image.lastZxid(), compression),
-                            before));
+            room.withRoom(() -> replaceHistory(temporary, image.lastZxid(), continued, before));
         } finally {
             removeQuietly(temporary);
         }
@@ -451,7 +453,8 @@ public final class Snapshots {
         }
     }
 
-    private boolean replaceHistory(String temporary, String name, BeforeRemoval before)
+    private boolean replaceHistory(
+            String temporary, long zxid, OlderSeries.End continued, BeforeRemoval before)
             throws IOException {
         lock.lock();
         try {
@@ -471,7 +474,10 @@ public final class Snapshots {
             if (copying) {
                 UnfinishedCopy.beginKept(snapshots);
             }
-            snapshots.rename(temporary, name);
+            // A script that purges by the names of the files leaves series that nobody reads.
+            purgeSeriesBefore(0);
+            OlderSeries.prepare(snapshots, logs, continued, zxid);
+            snapshots.rename(temporary, StorageNames.received(zxid, compression));
             StateInstallation.complete(snapshots, logs);
             verified.clear();
             newestLog.set(null);
@@ -517,8 +523,9 @@ public final class Snapshots {
 
     /**
      * Keeps the {@code retain} (at least 3) newest valid snapshots, the logs needed with the oldest
-     * of them, and deletes what is older. Valid is what was read through to its last checksum;
-     * where there are fewer, nothing is deleted. Others may delete files at the same time.
+     * of them, and deletes what is older. The snapshots of older series count, too. Valid is what
+     * was read through to its last checksum; where there are fewer, nothing is deleted. Others may
+     * delete files at the same time.
      *
      * @param damaged is told of each snapshot that is not valid: its file and what is wrong
      * @return the number of files deleted
@@ -539,10 +546,12 @@ public final class Snapshots {
      */
     int purgeUntil(IntPredicate enough, int retain, Consumer<String> damaged) throws IOException {
         boolean all = retain == 1;
-        List<StorageNames.Named> newestFirst = StorageNames.snapshots(snapshots);
-        if (newestFirst.size() <= retain
-                && (newestFirst.size() < retain
-                        || oldLogs(newestFirst.getLast().zxid(), all).isEmpty())) {
+        WholeHistory whole = new WholeHistory(snapshots, logs);
+        List<StorageNames.Named> newestFirst = whole.snapshots();
+        if (newestFirst.size() < retain
+                || (newestFirst.size() == retain
+                        && whole.before(newestFirst.getLast().zxid()).isEmpty()
+                        && oldLogs(newestFirst.getLast().zxid(), all).isEmpty())) {
             return 0;
         }
         if (all) {
@@ -554,7 +563,8 @@ public final class Snapshots {
                 damaged,
                 oldestKept -> {
                     int count = 0;
-                    for (StorageNames.Named next : StorageNames.snapshots(snapshots).reversed()) {
+                    for (StorageNames.Named next :
+                            new WholeHistory(snapshots, logs).snapshots().reversed()) {
                         if (next.zxid() > oldestKept || enough.test(count)) {
                             break;
                         }
@@ -572,10 +582,7 @@ public final class Snapshots {
         long generationRead = generation.get();
         // Reading the snapshots takes long. A learner that joins must not wait for the lock
         // meanwhile.
-        long oldestKept =
-                repair == null
-                        ? oldestKept(StorageNames.snapshots(snapshots), retain, damaged)
-                        : -1;
+        long oldestKept = repair == null ? oldestKept(retain, damaged) : -1;
         lock.lock();
         try {
             boolean unchanged = generationRead == generation.get() && repair == null;
@@ -633,6 +640,7 @@ public final class Snapshots {
         List<StorageNames.Named> newestFirst = StorageNames.snapshots(snapshots);
         // What is kept must be durable first: the last step of writing a snapshot may have failed.
         snapshots.syncDirectory();
+        int count = purgeSeriesBefore(oldestKept);
         List<String> old = new ArrayList<>();
         // The oldest first: what a crash leaves is still a row of the newest.
         for (StorageNames.Named snapshot : newestFirst.reversed()) {
@@ -641,7 +649,7 @@ public final class Snapshots {
                 verified.remove(snapshot.name());
             }
         }
-        int count = delete(snapshots, old);
+        count += delete(snapshots, old);
         // A snapshot goes before the logs that it needs, or it could be recovered from without
         // them.
         List<String> oldLogs =
@@ -653,6 +661,18 @@ public final class Snapshots {
         count += delete(logs, oldLogs.subList(recorded, oldLogs.size()));
         room.filesChanged();
         return count;
+    }
+
+    private int purgeSeriesBefore(long oldestKept) throws IOException {
+        List<String> oldSnapshots = new ArrayList<>();
+        List<String> oldLogs = new ArrayList<>();
+        for (OlderSeries.File file : new WholeHistory(snapshots, logs).before(oldestKept)) {
+            (file.isLog() ? oldLogs : oldSnapshots).add(file.stored());
+            if (!snapshots.exists(file.name())) {
+                verified.remove(file.name());
+            }
+        }
+        return delete(snapshots, oldSnapshots) + delete(logs, oldLogs);
     }
 
     /**
@@ -682,14 +702,13 @@ public final class Snapshots {
     }
 
     /** The zxid of the {@code retain}-th good snapshot; -1 where there are fewer. */
-    private long oldestKept(
-            List<StorageNames.Named> newestFirst, int retain, Consumer<String> damaged)
-            throws IOException {
+    private long oldestKept(int retain, Consumer<String> damaged) throws IOException {
+        Disk all = WholeHistoryDisk.of(snapshots, logs).snapshotDisk();
         int good = 0;
         long last = -1;
-        for (StorageNames.Named snapshot : newestFirst) {
+        for (StorageNames.Named snapshot : StorageNames.snapshots(all)) {
             // One state packed in two ways is one snapshot.
-            if (snapshot.zxid() != last && isGood(snapshot.name(), damaged)) {
+            if (snapshot.zxid() != last && isGood(all, snapshot.name(), damaged)) {
                 last = snapshot.zxid();
                 good++;
                 if (good == retain) {
@@ -700,11 +719,11 @@ public final class Snapshots {
         return -1;
     }
 
-    private boolean isGood(String name, Consumer<String> damaged) throws IOException {
+    private boolean isGood(Disk all, String name, Consumer<String> damaged) throws IOException {
         try {
-            Verified now = new Verified(snapshots.size(name), snapshots.modifiedMillis(name));
+            Verified now = new Verified(all.size(name), all.modifiedMillis(name));
             if (!now.equals(verified.get(name))) {
-                SnapshotReader.read(snapshots, name, new EmptyVisitor());
+                SnapshotReader.read(all, name, new EmptyVisitor());
                 verified.put(name, now);
             }
             return true;

@@ -2,10 +2,12 @@ package zabra.storage;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Replaces the whole history by a received state: all snapshots and logs are deleted, and the state
- * becomes the only snapshot.
+ * Replaces the whole history by a received state, which becomes the only snapshot. The old
+ * snapshots and logs become an {@link OlderSeries}. If the state is not known to continue them,
+ * they are deleted, together with all earlier series.
  *
  * <p>The state is first written completely, and synced, under a name that is not that of a
  * snapshot: {@code received.<zxid>}. From then on the old history is invalid, and recovery
@@ -24,17 +26,39 @@ final class StateInstallation {
         // Its name may only be in the memory of the operating system: nothing goes before it stays.
         snapshots.syncDirectory();
         NewestLog.forget(snapshots);
-        for (StorageNames.Named snapshot : StorageNames.snapshots(snapshots)) {
-            snapshots.delete(snapshot.name());
+        try {
+            remove(snapshots, logs, OlderSeries.prepared(snapshots));
+        } catch (NoRoomException e) {
+            // A longer name may need room. The server must be able to start without that room.
+            OlderSeries.prepare(snapshots, logs, OlderSeries.End.NONE, 0);
+            remove(snapshots, logs, Optional.empty());
         }
-        snapshots.syncDirectory();
-        for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
-            logs.delete(log.name());
-        }
-        logs.syncDirectory();
 
         snapshots.rename(received, StorageNames.installed(received));
         snapshots.syncDirectory();
+        OlderSeries.deleteMarks(snapshots);
+    }
+
+    private static void remove(Disk snapshots, Disk logs, Optional<OlderSeries> series)
+            throws IOException {
+        remove(snapshots, StorageNames.snapshots(snapshots), series);
+        remove(logs, StorageNames.logs(logs).reversed(), series);
+    }
+
+    private static void remove(
+            Disk disk, List<StorageNames.Named> files, Optional<OlderSeries> series)
+            throws IOException {
+        if (series.isEmpty()) {
+            OlderSeries.deleteAll(disk);
+        }
+        for (StorageNames.Named file : files) {
+            if (series.isPresent()) {
+                series.get().take(disk, file.name());
+            } else {
+                disk.delete(file.name());
+            }
+        }
+        disk.syncDirectory();
     }
 
     private static String received(Disk snapshots) throws IOException {

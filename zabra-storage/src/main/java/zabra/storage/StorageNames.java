@@ -86,8 +86,12 @@ final class StorageNames {
 
     /** The log files, oldest first. */
     static List<Named> logs(Disk disk) throws IOException {
+        return logs(disk.list());
+    }
+
+    static List<Named> logs(List<String> names) {
         List<Named> found = new ArrayList<>();
-        for (String name : disk.list()) {
+        for (String name : names) {
             if (looksLikeLog(name)) {
                 long zxid = parse(name.substring(LOG_PREFIX.length()));
                 if (zxid >= 0) {
@@ -101,8 +105,12 @@ final class StorageNames {
 
     /** The snapshot files, newest first. */
     static List<Named> snapshots(Disk disk) throws IOException {
+        return snapshots(disk.list());
+    }
+
+    static List<Named> snapshots(List<String> names) {
         List<Named> found = new ArrayList<>();
-        for (String name : disk.list()) {
+        for (String name : names) {
             if (looksLikeSnapshot(name)) {
                 String rest = name.substring(SNAPSHOT_PREFIX.length());
                 int dot = rest.indexOf('.');

@@ -1,6 +1,8 @@
 package zabra.storage;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import zabra.protocol.JuteReader;
@@ -13,6 +15,51 @@ import zabra.protocol.txn.LoggedTxn;
 public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
     /** A file, and the zxid in its name. */
     public record DataFile(String name, long zxid) {}
+
+    /**
+     * A part of the log that has a snapshot at its beginning. The times are those of the files.
+     *
+     * @param after the zxid of that snapshot
+     * @param last its last transaction; {@link Long#MAX_VALUE} for the log that the server writes
+     * @param endMillis {@link Long#MAX_VALUE} for that log
+     */
+    public record Span(long after, long beginMillis, long last, long endMillis) {}
+
+    /** The present log, and each older series; the newest first. It reads no file. */
+    public List<Span> spans() throws IOException {
+        StoredHistory all = withOlderSeries();
+        List<Span> spans = new ArrayList<>();
+        for (WholeHistory.Part part : new WholeHistory(snapshotDisk, logDisk).parts()) {
+            try {
+                spans.add(
+                        new Span(
+                                part.snapshot().zxid(),
+                                all.snapshotDisk.modifiedMillis(part.snapshot().name()),
+                                part.last(),
+                                part.lastLog().isEmpty()
+                                        ? Long.MAX_VALUE
+                                        : all.logDisk.modifiedMillis(part.lastLog().get().name())));
+            } catch (NoSuchFileException purged) {
+                break;
+            }
+        }
+        return spans;
+    }
+
+    /** Whether the state of this zxid has replaced an older series that these files show. */
+    public boolean isReceived(long state) {
+        return snapshotDisk instanceof WholeHistoryDisk whole && whole.listed().isReceived(state);
+    }
+
+    /** The opposite of {@link #withOlderSeries}: the files that a start reads. */
+    public StoredHistory withoutOlderSeries() {
+        return snapshotDisk instanceof WholeHistoryDisk whole ? whole.present() : this;
+    }
+
+    /** The same directories with their {@linkplain OlderSeries older series}. */
+    public StoredHistory withOlderSeries() throws IOException {
+        return WholeHistoryDisk.of(snapshotDisk, logDisk);
+    }
 
     /** The newest first. */
     public List<DataFile> snapshots() throws IOException {

@@ -79,6 +79,8 @@ public final class UnfinishedCopy {
         for (StorageNames.Named snapshot : StorageNames.snapshots(snapshots)) {
             snapshots.delete(snapshot.name());
         }
+        OlderSeries.deleteAll(logs);
+        OlderSeries.deleteAll(snapshots);
         snapshots.syncDirectory();
         finish(snapshots);
     }

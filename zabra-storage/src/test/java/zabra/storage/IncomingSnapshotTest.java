@@ -62,7 +62,7 @@ class IncomingSnapshotTest {
     }
 
     private void install(StateImage state) throws IOException {
-        files.install(state, state, true, _ -> {});
+        files.install(state, state, true, OlderSeries.End.NONE, _ -> {});
     }
 
     private void assertOnlyFileHas(StateImage state, boolean digest) throws IOException {
@@ -85,7 +85,7 @@ class IncomingSnapshotTest {
         boolean exact = bytesPerRead != 7;
         receive(SMALL, 100, bytesPerRead, Runnable::run);
         try (DiskFile received = disk.openForRead(disk.list().getFirst())) {
-            files.install(SMALL, SMALL, exact, _ -> {});
+            files.install(SMALL, SMALL, exact, OlderSeries.End.NONE, _ -> {});
             assertThat(received.size()).isEqualTo(disk.size("snapshot.7"));
         }
         assertOnlyFileHas(SMALL, exact);

@@ -125,12 +125,13 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
 
     /**
      * Replaces tree, log and snapshots by the state that was received on this link, which is that
-     * of {@code zxid}. The new state is on disk before the old one is deleted. Answer with {@code
+     * of {@code zxid}. The new state is on disk before the old one is removed. Answer with {@code
      * onSnapshotInstalled}.
      *
-     * @param containsOwn see {@link ReplicaQuestions.Comparison}
+     * @param lastLogged the end of the history that the state replaces
      */
-    void installSnapshot(Link link, long zxid, boolean containsOwn);
+    void installSnapshot(
+            Link link, long zxid, ReplicaQuestions.Comparison comparison, long lastLogged);
 
     /**
      * Digests may only be compared for transactions after {@code zxid}. A state that ZooKeeper

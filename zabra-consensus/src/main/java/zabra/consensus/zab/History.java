@@ -345,14 +345,14 @@ final class History implements Server.Log {
 
     /**
      * @param exact whether the state contains nothing of later transactions
-     * @param containsOwn whether it is known to contain this history
+     * @param comparison how the state relates to this history
      */
-    void install(Link link, long zxid, boolean exact, boolean containsOwn) {
+    void install(Link link, long zxid, boolean exact, ReplicaQuestions.Comparison comparison) {
         checkNotCommitted("a snapshot of", zxid);
         blurred = !exact;
         effects.comparableAfter(exact ? zxid : Long.MAX_VALUE);
         steps.add(new Step.Installed(zxid));
-        effects.installSnapshot(link, zxid, containsOwn);
+        effects.installSnapshot(link, zxid, comparison, lastLogged);
     }
 
     void installed(long zxid) {

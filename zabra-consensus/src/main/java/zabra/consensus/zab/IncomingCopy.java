@@ -110,17 +110,17 @@ final class IncomingCopy {
             return;
         }
         History history = member.history();
-        boolean containsOwn =
+        ReplicaQuestions.Comparison comparison =
                 history.lastLogged() > 0
-                        && member.replica()
+                        ? member.replica()
                                 .compareSnapshot(0, history.lastLogged(), true, PastDigest.UNKNOWN)
-                                .containsOwn();
+                        : ReplicaQuestions.Comparison.UNKNOWN;
         if (Zxid.epoch(zxid) > history.acceptedEpoch()) {
             // A start refuses transactions of a later epoch than the accepted one.
             history.storeAcceptedEpoch(Zxid.epoch(zxid));
         }
         member.roster().replaced(membership);
-        history.install(link, zxid, true, containsOwn);
+        history.install(link, zxid, true, comparison);
         member.look("copied the tree of server " + source + ", which has no leader either");
     }
 

@@ -463,7 +463,7 @@ final class JoiningLeader implements Phase {
             }
             member.roster().replaced(membership);
             stage = LearningStage.INSTALLING;
-            history.install(link, snapshot, leaderIsZabra, comparison.containsOwn());
+            history.install(link, snapshot, leaderIsZabra, comparison);
         }
     }
 

@@ -36,10 +36,12 @@ public interface ReplicaQuestions {
      *
      * @param difference what shows that the leader lacks committed transactions, if anything does
      * @param containsOwn whether the snapshot is known to contain all writes of this server
+     * @param sharedUpTo the snapshot is known to contain this server's history up to this zxid; 0
+     *     if that history has no write, or may be another one
      */
-    record Comparison(Optional<String> difference, boolean containsOwn) {
+    record Comparison(Optional<String> difference, boolean containsOwn, long sharedUpTo) {
         /** Nothing is known for or against the snapshot. */
-        public static final Comparison UNKNOWN = new Comparison(Optional.empty(), false);
+        public static final Comparison UNKNOWN = new Comparison(Optional.empty(), false, 0);
     }
 
     /**

@@ -12,6 +12,7 @@ import zabra.consensus.zab.EnsembleEffects;
 import zabra.consensus.zab.FixedAnswers;
 import zabra.consensus.zab.Link;
 import zabra.consensus.zab.LostLearner;
+import zabra.consensus.zab.ReplicaQuestions;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.Zab;
 import zabra.consensus.zab.ZabOptions;
@@ -319,7 +320,8 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     }
 
     @Override
-    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
+    public void installSnapshot(
+            Link link, long zxid, ReplicaQuestions.Comparison comparison, long lastLogged) {
         List<Txn> state = ((ModelLink) link).received;
         simulation.trace("  install " + Zxid.toString(zxid));
         if (Txn.last(state) != zxid) {

@@ -446,7 +446,8 @@ final class Ensemble {
         }
 
         @Override
-        public void installSnapshot(Link link, long zxid, boolean containsOwn) {
+        public void installSnapshot(
+                Link link, long zxid, ReplicaQuestions.Comparison comparison, long lastLogged) {
             List<QuorumMessage.Proposal> state = snapshots.get(link);
             steps.add(() -> {
                 log.clear();

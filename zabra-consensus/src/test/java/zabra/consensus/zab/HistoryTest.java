@@ -29,7 +29,8 @@ final class HistoryTest {
         history.commit(z(1, 2));
         assertThatIllegalStateException().isThrownBy(() -> history.truncate(z(1, 1)));
         assertThatIllegalStateException()
-                .isThrownBy(() -> history.install(null, z(1, 1), true, false));
+                .isThrownBy(() ->
+                        history.install(null, z(1, 1), true, ReplicaQuestions.Comparison.UNKNOWN));
         assertThat(effects.asked()).isEmpty();
     }
 

@@ -453,7 +453,7 @@ final class LearningTest {
     void logsNothingOfAnotherHistoryWithEqualZxids() {
         follower.answers.fits = false;
         follower.answers.comparison =
-                new ReplicaQuestions.Comparison(Optional.of("another /app"), false);
+                new ReplicaQuestions.Comparison(Optional.of("another /app"), false, 0);
         promise(EPOCH_2);
         link.says(new Diff(z(1, 3)), txn(1, 3), new Commit(z(1, 3)));
         assertThat(follower.asked()).containsExactly("link1 close", "role LOOKING");

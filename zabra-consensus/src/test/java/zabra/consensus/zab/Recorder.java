@@ -436,7 +436,8 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
+    public void installSnapshot(
+            Link link, long zxid, ReplicaQuestions.Comparison comparison, long lastLogged) {
         asked.add("install " + Zxid.toString(zxid));
     }
 

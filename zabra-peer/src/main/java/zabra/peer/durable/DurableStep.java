@@ -1,6 +1,7 @@
 package zabra.peer.durable;
 
 import zabra.consensus.quorum.Memberships;
+import zabra.storage.OlderSeries;
 import zabra.tree.DataTree;
 
 /**
@@ -36,9 +37,16 @@ public sealed interface DurableStep {
      *     {@code zxid}
      * @param containsOld whether it is known to contain the history that it replaces. Otherwise
      *     that history is saved first
+     * @param continued the part of that history that stays as an older series
      */
-    record Install(long zxid, DataTree tree, boolean exact, boolean containsOld)
-            implements DurableStep {}
+    record Install(
+            long zxid, DataTree tree, boolean exact, boolean containsOld, OlderSeries.End continued)
+            implements DurableStep {
+        /** For a state that does not continue the history. */
+        public Install(long zxid, DataTree tree, boolean exact, boolean containsOld) {
+            this(zxid, tree, exact, containsOld, OlderSeries.End.NONE);
+        }
+    }
 
     /** Stores who belongs to the ensemble. */
     record Belongs(Memberships now) implements DurableStep {}

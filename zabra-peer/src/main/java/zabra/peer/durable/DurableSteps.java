@@ -76,12 +76,8 @@ public final class DurableSteps {
             }
             case DurableStep.Truncate(long zxid, boolean reload, boolean savesCopy) ->
                     truncate(zxid, reload, savesCopy);
-            case DurableStep.Install(
-                            long zxid,
-                            DataTree tree,
-                            boolean exact,
-                            boolean containsOld) -> {
-                install(zxid, tree, exact, containsOld);
+            case DurableStep.Install state -> {
+                install(state);
                 yield StepResult.DONE;
             }
             case DurableStep.Belongs(Memberships now) -> {
@@ -102,7 +98,7 @@ public final class DurableSteps {
                 snapshots.expectCopy();
                 // After a crash, an empty server with a late epoch would refuse each leader.
                 epochs.lower(epochs.epochs().accepted());
-                install(0, empty, true, !savesCopy);
+                install(new DurableStep.Install(0, empty, true, !savesCopy));
                 epochs.lower(acceptedEpoch);
                 yield new StepResult(true, empty);
             }
@@ -160,9 +156,10 @@ public final class DurableSteps {
         return tree;
     }
 
-    private void install(long zxid, DataTree tree, boolean exact, boolean containsOld)
-            throws IOException {
-        StateImage image = tree.image();
+    private void install(DurableStep.Install state) throws IOException {
+        long zxid = state.zxid();
+        boolean containsOld = state.containsOld();
+        StateImage image = state.tree().image();
         if (image.lastZxid() != zxid) {
             throw new IllegalStateException(
                     "a state of "
@@ -174,7 +171,8 @@ public final class DurableSteps {
         String why = "A snapshot of " + Zxid.toString(zxid) + " replaces the data";
         ReplacedData.Removal<Boolean> replacing =
                 before -> {
-                    snapshots.install(tree, image, exact, before);
+                    snapshots.install(
+                            state.tree(), image, state.exact(), state.continued(), before);
                     return true;
                 };
         boolean _ = containsOld ? replacing.run(_ -> {}) : replaced.saveBefore(why, replacing);

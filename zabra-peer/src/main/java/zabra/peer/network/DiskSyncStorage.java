@@ -18,6 +18,7 @@ import zabra.storage.HistoryRange;
 import zabra.storage.PastDigests;
 import zabra.storage.SnapshotStream;
 import zabra.storage.Snapshots;
+import zabra.storage.StoredHistory;
 import zabra.tree.DataTree;
 
 /** Reads history from the log files, and makes trees of received states. */
@@ -78,7 +79,8 @@ public final class DiskSyncStorage implements SyncStorage {
 
     @Override
     public PastDigest digestAt(long zxid) throws IOException {
-        return PastDigests.read(snapshots, logs, zxid);
+        StoredHistory all = new StoredHistory(snapshots, logs).withOlderSeries();
+        return PastDigests.read(all.snapshotDisk(), all.logDisk(), zxid);
     }
 
     private void reportDamage(String damage) {

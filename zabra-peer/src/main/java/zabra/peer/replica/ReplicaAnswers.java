@@ -59,9 +59,11 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
                         lastLogged,
                         exact,
                         localSessions);
+        LoggedWrites own = parts.applier().loggedWrites();
         return new Comparison(
                 comparison.difference(),
-                comparison.containsOwn(parts.applier().loggedWrites(), past));
+                comparison.containsOwn(own, past),
+                comparison.sharedUpTo(own, past));
     }
 
     @Override

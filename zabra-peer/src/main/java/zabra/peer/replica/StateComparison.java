@@ -31,6 +31,7 @@ final class StateComparison {
     private static final String CONFIG = "/zookeeper/config";
 
     private final ZnodeView view = new ZnodeView();
+    private final long committed;
     private final long lastLogged;
     private final boolean exact;
     private final long ownZxid;
@@ -65,12 +66,16 @@ final class StateComparison {
             long lastLogged,
             boolean exact,
             boolean localSessions) {
+        this.committed = committed;
         this.lastLogged = lastLogged;
         this.exact = exact;
         ownZxid = own.lastZxid();
         present = new PastDigest(received.lastZxid(), received.digest());
         sameSystemZnodes =
-                () -> !own.isUnloaded() && systemChanges(own).equals(systemChanges(received));
+                () ->
+                        !own.isUnloaded()
+                                && systemChanges(own).equals(systemChanges(received))
+                                && hasLastReconfig(own, received);
         // A leader proposes only after the history before its epoch is committed.
         reach = Zxid.of(Zxid.epoch(lastLogged), 0);
         reached(received.lastZxid());
@@ -120,10 +125,29 @@ final class StateComparison {
         boolean sameZnodes =
                 own.last() <= ownZxid && hasDigest(own, present) && sameSystemZnodes.getAsBoolean();
 
-        boolean hadSameZnodes =
-                hasDigest(own, past) && own.last() <= past.zxid() && past.zxid() <= present.zxid();
         return difference == null
-                && (sameZnodes || hadSameZnodes || (sameEpoch && reach >= own.last()));
+                && (sameZnodes || hadSameZnodes(own, past) || (sameEpoch && reach >= own.last()));
+    }
+
+    private boolean hadSameZnodes(LoggedWrites own, PastDigest past) {
+        return hasDigest(own, past) && own.last() <= past.zxid() && past.zxid() <= present.zxid();
+    }
+
+    /**
+     * The last transaction of this server that the received state is known to follow from; 0 if the
+     * history is another one, or has no write.
+     */
+    long sharedUpTo(LoggedWrites own, PastDigest past) {
+        if (difference != null || own.last() == Writes.NONE) {
+            return 0;
+        }
+        long known = Math.max(committed, reach);
+        if (hadSameZnodes(own, past)) {
+            known = Math.max(known, past.zxid());
+        } else if (known < own.last() && containsOwn(own, past)) {
+            known = own.last();
+        }
+        return Math.min(known, Math.min(lastLogged, present.zxid()));
     }
 
     private static boolean hasDigest(LoggedWrites own, PastDigest leaders) {
@@ -211,6 +235,13 @@ final class StateComparison {
                     }
                 });
         return changes;
+    }
+
+    /** Before the first reconfig, each server gives the members a zxid that no transaction has. */
+    private boolean hasLastReconfig(DataTree own, DataTree received) {
+        long reconfig = own.find(CONFIG, view) ? view.mzxid() : 0;
+        return Zxid.counter(reconfig) == 0
+                || (received.find(CONFIG, view) && view.mzxid() == reconfig);
     }
 
     private static boolean isSystem(ZnodeRecord znode) {

@@ -4,12 +4,14 @@ import java.util.Optional;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Link;
+import zabra.consensus.zab.ReplicaQuestions;
 import zabra.consensus.zab.Zab;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.Journal;
 import zabra.peer.durable.StepResult;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.port.PeerEvents;
+import zabra.storage.OlderSeries;
 import zabra.tree.DataTree;
 
 /**
@@ -84,9 +86,16 @@ final class StateTransfer {
         }
     }
 
-    void install(long zxid, boolean containsOwn) {
+    void install(long zxid, ReplicaQuestions.Comparison comparison, long lastLogged) {
         boolean exact = applier.comparableAfter() <= zxid;
-        journal.perform(new DurableStep.Install(zxid, received(), exact, containsOwn));
+        long shared = comparison.sharedUpTo();
+        journal.perform(
+                new DurableStep.Install(
+                        zxid,
+                        received(),
+                        exact,
+                        comparison.containsOwn(),
+                        new OlderSeries.End(shared, shared == lastLogged)));
     }
 
     void truncate(long zxid, boolean savesCopy) {

@@ -12,6 +12,7 @@ import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.EnsembleEffects;
 import zabra.consensus.zab.Link;
 import zabra.consensus.zab.LostLearner;
+import zabra.consensus.zab.ReplicaQuestions;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.Zab;
 import zabra.consensus.zab.ZabOptions;
@@ -225,7 +226,7 @@ public final class ZabAdapter implements EnsembleEffects {
                 transfer.truncated(zxid, outcome);
                 zab.onTruncated(outcome.done());
             }
-            case DurableStep.Install(long zxid, DataTree installed, _, _) -> {
+            case DurableStep.Install(long zxid, DataTree installed, _, _, _) -> {
                 transfer.replaceTree(installed);
                 zab.onSnapshotInstalled(zxid);
             }
@@ -333,8 +334,9 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
-    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
-        transfer.install(zxid, containsOwn);
+    public void installSnapshot(
+            Link link, long zxid, ReplicaQuestions.Comparison comparison, long lastLogged) {
+        transfer.install(zxid, comparison, lastLogged);
     }
 
     @Override

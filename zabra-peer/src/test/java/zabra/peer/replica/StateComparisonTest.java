@@ -76,6 +76,31 @@ class StateComparisonTest {
         return new PastDigest(writes.zxid, writes.tree.digest());
     }
 
+    private static long shared(Writes own, Writes leader, PastDigest past) {
+        return new StateComparison(own.tree, leader.tree, 0, own.zxid, true, false)
+                .sharedUpTo(LoggedWrites.of(own.tree, List.of()), past);
+    }
+
+    @Test
+    void onlyWhatTheStateIsKnownToContainIsShared() {
+        Writes own = common().set("/a");
+        PastDigest none = PastDigest.UNKNOWN;
+        assertThat(shared(own, common().set("/a").set("/c"), none)).isEqualTo(own.zxid);
+        assertThat(shared(own, common().epoch(2).set("/a"), none)).isEqualTo(own.zxid - 1);
+        assertThat(shared(own, common().set("/a").epoch(2).set("/a"), digestOf(own)))
+                .isEqualTo(own.zxid);
+        assertThat(shared(own, new Writes(500).create("/a", "/a/b", "/c"), none)).isZero();
+    }
+
+    @Test
+    void equalDigestsDoNotShowAChangeOfTheMembers() {
+        Writes own = common().epoch(2).set("/zookeeper/config");
+        Writes leader = refuse(common().epoch(3));
+
+        assertThat(verdict(own, leader)).isEqualTo("unknown");
+        assertThat(shared(own, leader, PastDigest.UNKNOWN)).isLessThan(own.zxid);
+    }
+
     @Test
     void theLeadersEarlierDigestShowsWritesThatWereOverwritten() {
         Writes own = common().epoch(2).set("/a");

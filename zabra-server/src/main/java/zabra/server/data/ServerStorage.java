@@ -341,7 +341,7 @@ public final class ServerStorage {
     private void performed(DurableStep step, StepResult outcome) {
         switch (step) {
             case DurableStep.Truncate(long zxid, _, _) when outcome.done() -> durable.set(zxid);
-            case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);
+            case DurableStep.Install(long zxid, _, _, _, _) -> durable.set(zxid);
             case DurableStep.Forget _ -> {
                 durable.set(0);
                 abstention = Optional.of(Abstention.EMPTY);

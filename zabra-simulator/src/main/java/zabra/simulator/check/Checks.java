@@ -1,5 +1,7 @@
 package zabra.simulator.check;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -19,6 +21,7 @@ import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.storage.StoredHistory;
 import zabra.tree.DataTree;
 
 /** All checks of a simulation, and what they share: the history, and what each server holds. */
@@ -32,6 +35,7 @@ public final class Checks {
     private final History history;
     private final LastCopyStays lastCopy = new LastCopyStays(counts);
     private final CopiesAreNeeded copies = new CopiesAreNeeded(counts);
+    private final HistoryCanBeFound found;
     private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
     private final List<Check> all = new ArrayList<>();
 
@@ -71,6 +75,7 @@ public final class Checks {
         this.linearizable = linearizable;
         ensemble = membership != null;
         history = new History(all, counts);
+        found = new HistoryCanBeFound(history, counts);
         all.add(history.model());
         all.add(new OneTransactionPerRequest(counts));
         all.add(new OldConnectionsEnd(history.model(), counts));
@@ -186,9 +191,31 @@ public final class Checks {
 
     /** The server gets an empty disk, and does not vote until it has data. All rules go on. */
     public void diskReplaced(String server) {
+        mayLoseAllLogs();
         Ledger empty = new Ledger(server);
         empty.damaged = true;
         ledgers.put(server, empty);
+    }
+
+    /** A server has purged the transactions up to this zxid, or has deleted them for room. */
+    public void purged(long zxid) {
+        found.excuseUpTo(zxid);
+    }
+
+    /** A fault may cost a server any transaction that was logged so far. */
+    public void mayLoseAllLogs() {
+        logged.keySet().forEach(found::excuseUpTo);
+    }
+
+    /** See {@link HistoryCanBeFound}. All servers have the same state. */
+    public void searchLogs(Map<String, StoredHistory> servers) {
+        try {
+            if (oneHistory) {
+                found.check(servers);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Ledger ledger(String server) {
@@ -278,6 +305,7 @@ public final class Checks {
     public void damaged(String server, long accepted, long current) {
         all.forEach(check -> check.started(server));
         Ledger ledger = ledger(server);
+        mayLoseAllLogs();
         ledger.damaged = true;
         ledger.log.clear();
         ledger.shown = 0;

@@ -67,6 +67,7 @@ public final class Corruption {
             flips.add(files.new Flip(flipped));
             justFlipped = true;
             decayed = true;
+            machine.checks().mayLoseAllLogs();
             trace.line(machine.name(), "has a flipped bit: " + flipped);
         }
     }

@@ -33,6 +33,7 @@ import zabra.simulator.world.World;
 import zabra.storage.RecoveryOptions;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.StorageException;
+import zabra.storage.StoredHistory;
 import zabra.tree.DataTree;
 
 /**
@@ -161,6 +162,11 @@ public final class Machine {
 
     Drive dataDrive() {
         return dataDrive;
+    }
+
+    /** The snapshots and logs, for reading. */
+    public StoredHistory storedHistory() {
+        return files().history();
     }
 
     MachineFiles files() {

@@ -23,6 +23,7 @@ import zabra.storage.ReplacedData;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.SnapshotReader;
 import zabra.storage.Snapshots;
+import zabra.storage.StoredHistory;
 import zabra.storage.TrialDisk;
 import zabra.storage.TxnLogReader;
 import zabra.tree.DataTree;
@@ -87,6 +88,22 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
 
     SimulatedDisk diskOf(String file) {
         return file.startsWith("log.") ? log : data;
+    }
+
+    StoredHistory history() {
+        return new StoredHistory(data, log);
+    }
+
+    /** The oldest snapshot that an undo reads; 0 without any. */
+    long oldestSnapshot() {
+        try {
+            return history().withOlderSeries().snapshots().stream()
+                    .mapToLong(StoredHistory.DataFile::zxid)
+                    .min()
+                    .orElse(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The finished logs or snapshots that are not empty, oldest first. */

@@ -398,7 +398,7 @@ final class ServerProcess {
     private void beginning(DurableStep step) {
         switch (step) {
             case DurableStep.Truncate(long zxid, _, _) -> checks.cutting(name, zxid);
-            case DurableStep.Install(long zxid, _, _, _) -> checks.cutting(name, zxid);
+            case DurableStep.Install(long zxid, _, _, _, _) -> checks.cutting(name, zxid);
             case DurableStep.Forget _ -> checks.diskReplaced(name);
             case DurableStep.AcceptedEpoch _,
                     DurableStep.CurrentEpoch _,
@@ -438,7 +438,7 @@ final class ServerProcess {
                     checks.notCut(name);
                 }
             }
-            case DurableStep.Install(long zxid, _, _, boolean containsOld) -> {
+            case DurableStep.Install(long zxid, _, _, boolean containsOld, _) -> {
                 durable = zxid;
                 if (machine.oldZooKeeper().isPresent()) {
                     // A leader sends no digest to a ZooKeeper.

@@ -163,8 +163,11 @@ final class SimulatedSnapshots implements SnapshotPort, Executor {
 
     private void purge() {
         try {
-            snapshots.purge(machine.sizes().volumes().retain());
+            if (snapshots.purge(machine.sizes().volumes().retain()) > 0) {
+                machine.checks().purged(machine.files().oldestSnapshot());
+            }
         } catch (IOException e) {
+            machine.checks().purged(machine.files().oldestSnapshot());
             failed("purge", e);
         }
     }

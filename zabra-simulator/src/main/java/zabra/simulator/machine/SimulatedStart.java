@@ -119,5 +119,8 @@ final class SimulatedStart implements StartHost {
         if (message.contains("has deleted")) {
             machine.sizes().madeRoom();
         }
+        if (message.contains("has deleted") || message.contains("has replaced its snapshots")) {
+            machine.checks().purged(machine.files().oldestSnapshot());
+        }
     }
 }
