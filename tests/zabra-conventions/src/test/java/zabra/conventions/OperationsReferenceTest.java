@@ -14,6 +14,7 @@ final class OperationsReferenceTest {
             List.of(
                     Operations.NOTE_BACKUP,
                     Operations.NOTE_STORE,
+                    Operations.NOTE_REACH,
                     Operations.NOTE_FLAGS,
                     Operations.APPLIES_RULES,
                     Operations.PROVE_LINK);

@@ -571,6 +571,14 @@ public enum FindingKind {
             StopRule.NONE,
             "the store of the backup is ready for a restore",
             ""),
+    UNDO_REACH(
+            "undo-reach",
+            Scope.STATUS,
+            Severity.OK,
+            StopRule.NONE,
+            "the logs and the backups have each write of [this"
+                    + " time](undo.md#how-far-back-an-undo-reaches)",
+            ""),
     RESTART(
             "restart",
             Scope.STATUS,

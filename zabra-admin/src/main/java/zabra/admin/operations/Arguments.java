@@ -84,6 +84,10 @@ public record Arguments<A>(String syntax, Function<A, String> writer, Parser<A> 
                     store -> ofAge(store.restorable() ? 'y' : 'n', store.ageMillis()),
                     text -> new ServerFacts.Store(text.startsWith("/y"), age("yn", text)));
 
+    /** The letter r, and the age of the store's oldest moment in seconds, in seven digits. */
+    static final Arguments<Long> REACH =
+            new Arguments<>("/AGE", millis -> ofAge('r', millis), text -> age("r", text));
+
     /** JSON in Base64, because a path cannot hold each character. */
     static final Arguments<NextFlags> FLAGS =
             new Arguments<>("/FLAGS", Arguments::ofFlags, Arguments::flags);

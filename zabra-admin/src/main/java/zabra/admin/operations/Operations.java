@@ -59,6 +59,15 @@ public final class Operations {
                     new Effect.Notes(),
                     "a backup reports whether a restore would take its store");
 
+    public static final Operation<Long, None> NOTE_REACH =
+            declare(
+                    "/reach",
+                    Arguments.REACH,
+                    None.class,
+                    Right.THIS_MACHINE,
+                    new Effect.Notes(),
+                    "a backup reports how far back its store reaches");
+
     public static final Operation<None, Reports.Overview> OVERVIEW =
             declare(
                     "/overview",

@@ -25,7 +25,7 @@ public enum OwnWord {
         };
     }
 
-    /** What a backup sends for {@link Operations#NOTE_BACKUP} or {@link Operations#NOTE_STORE}. */
+    /** What a backup sends for {@link Operations#NOTE_BACKUP} and its other notes. */
     public static String backupNotice(Call<?> note) {
         return BKUP.text() + note.arguments().substring(1);
     }

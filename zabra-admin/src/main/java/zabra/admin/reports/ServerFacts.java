@@ -56,6 +56,7 @@ public record ServerFacts(
      * @param ownLine the value of its own server line; empty for a standalone server
      * @param provesChanges true for each Zabra. Release 0.9.0 reads this field
      * @param abstains empty while the server votes, and up to release 0.10.0
+     * @param log the parts of its log that an undo can read, the newest first
      */
     public record Evidence(
             Optional<Backup> backup,
@@ -66,7 +67,8 @@ public record ServerFacts(
             String ownLine,
             Optional<Connections> connections,
             Optional<Boolean> provesChanges,
-            Optional<Abstains> abstains) {
+            Optional<Abstains> abstains,
+            Optional<List<LogSpan>> log) {
         public static final Evidence NONE =
                 new Evidence(
                         Optional.empty(),
@@ -77,7 +79,26 @@ public record ServerFacts(
                         "",
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty());
+    }
+
+    /**
+     * A part of a server's log.
+     *
+     * @param after the zxid of the snapshot at its beginning
+     * @param end empty for the log that the server writes
+     */
+    public record LogSpan(long after, long beginAgeMillis, Optional<End> end) {
+        /** A server tells only so many of its newest parts. */
+        public static final int COUNT_MAX = 20;
+
+        /** The last transaction. */
+        public record End(long zxid, long ageMillis) {}
+
+        public boolean has(long zxid) {
+            return after < zxid && end.filter(last -> last.zxid < zxid).isEmpty();
+        }
     }
 
     /**
@@ -115,8 +136,16 @@ public record ServerFacts(
         }
     }
 
-    /** Whether the store is ready for a restore. */
-    public record Store(boolean restorable, long ageMillis) {}
+    /**
+     * Whether the store is ready for a restore.
+     *
+     * @param reachMillis the age of the oldest moment that the store has; empty if that is unknown
+     */
+    public record Store(boolean restorable, long ageMillis, Optional<Long> reachMillis) {
+        public Store(boolean restorable, long ageMillis) {
+            this(restorable, ageMillis, Optional.empty());
+        }
+    }
 
     /**
      * A new connection from one member to the election port or the quorum port of a voter.

@@ -34,6 +34,7 @@ public record Assessment(
         Optional<Integer> mayFail,
         Optional<Long> lastWriteAgeMillis,
         Optional<Long> backupAgeMillis,
+        Optional<Long> undoReachMillis,
         List<Line> findings,
         List<Server> servers) {
 
@@ -116,6 +117,7 @@ public record Assessment(
                 quorum.failures(),
                 facts.writeAgeMillis(),
                 facts.newestBackup().map(ServerFacts.Backup::ageMillis),
+                UndoReach.of(servers).map(UndoReach::millis),
                 lines,
                 servers.stream().map(server -> server(server, judge)).toList());
     }
@@ -128,6 +130,7 @@ public record Assessment(
                 title(lines),
                 "This shows only a part of one server's state.",
                 false,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

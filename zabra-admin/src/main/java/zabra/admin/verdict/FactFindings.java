@@ -71,6 +71,14 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                                         .isEmpty())
                 .ifPresent(found::add);
         store.ifPresent(found::add);
+        UndoReach.of(servers)
+                .map(reach ->
+                        FindingKind.UNDO_REACH.fine(
+                                "An undo reaches back %s, with %s."
+                                        .formatted(
+                                                DurationText.words(reach.millis()),
+                                                reach.source())))
+                .ifPresent(found::add);
         found.addAll(own());
         return found;
     }

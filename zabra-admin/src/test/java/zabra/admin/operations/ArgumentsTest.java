@@ -57,6 +57,7 @@ final class ArgumentsTest {
             assertSurvives(
                     Operations.NOTE_STORE,
                     new ServerFacts.Store(random.nextBoolean(), seed * 1000L));
+            assertSurvives(Operations.NOTE_REACH, seed * 1000L);
             assertSurvives(Operations.FACTS, Reports.NONE);
             assertSurvives(
                     Operations.NOTE_FLAGS,

@@ -21,6 +21,7 @@ import zabra.admin.findings.FindingKind;
 import zabra.admin.operations.Operations;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
+import zabra.admin.reports.ServerFacts.LogSpan;
 import zabra.admin.reports.ServerFacts.OwnFinding;
 import zabra.admin.reports.ServerFacts.Setting;
 import zabra.admin.survey.MemberStatus;
@@ -45,6 +46,7 @@ final class AssessmentTest {
         Optional<Mode> unseen = Optional.empty();
         Optional<Backup> backup = Optional.of(new Backup(3_000, true));
         Optional<ServerFacts.Store> store = Optional.of(new ServerFacts.Store(true, 0));
+        Optional<List<LogSpan>> log = Optional.empty();
         Optional<Long> logWaitMillis = Optional.of(0L);
         Finding own = FindingKind.SAVED_COPY.fine("None.");
         List<String> accepted = List.of();
@@ -123,7 +125,8 @@ final class AssessmentTest {
                                 "h:1:2",
                                 one.connections,
                                 Optional.of(true),
-                                one.abstains),
+                                one.abstains,
+                                one.log),
                         List.of(OwnFinding.of(one.own)),
                         one.complete,
                         one.accepted);
@@ -547,6 +550,35 @@ final class AssessmentTest {
         ensemble(5, "");
         server(5).zone = "z4";
         assertThat(firstText()).contains("zone z4");
+    }
+
+    /** Each transaction is one minute older than the next, and transaction 100 is of now. */
+    private static LogSpan span(long after, long last) {
+        return new LogSpan(
+                after,
+                (100 - after) * 60_000,
+                Optional.of(new LogSpan.End(last, (100 - last) * 60_000)).filter(_ -> last < 100));
+    }
+
+    private Optional<UndoReach> reach() {
+        return UndoReach.of(servers.keySet().stream().map(this::status).toList());
+    }
+
+    @Test
+    void anUndoReachesAsFarAsTheLogsAndTheBackupHaveEachWrite() {
+        assertThat(reach()).isEmpty();
+        server(1).log = Optional.of(List.of(span(90, 100), span(10, 70)));
+        server(2).log = Optional.of(List.of(span(95, 100), span(70, 90)));
+        assertThat(reach()).contains(new UndoReach(90 * 60_000, "the files of server 1"));
+
+        server(2).log = Optional.of(List.of(span(95, 100), span(71, 90)));
+        assertThat(reach()).contains(new UndoReach(29 * 60_000, "the files of server 2"));
+
+        server(3).store = Optional.of(new ServerFacts.Store(true, 0, Optional.of(9_000_000L)));
+        assertThat(reach()).contains(new UndoReach(9_000_000, "the backup of server 3"));
+
+        server(3).backup = Optional.of(new Backup(30 * 60_000, true));
+        assertThat(reach()).contains(new UndoReach(29 * 60_000, "the files of server 2"));
     }
 
     @Test

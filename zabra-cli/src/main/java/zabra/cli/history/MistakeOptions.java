@@ -19,6 +19,7 @@ import zabra.tools.history.Clients;
 import zabra.tools.history.DeleteSearch;
 import zabra.tools.history.Deletes;
 import zabra.tools.history.LogFilter;
+import zabra.tools.history.MissingLogException;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.Moment;
 import zabra.tools.history.Scratch;
@@ -211,7 +212,7 @@ final class MistakeOptions {
         } else {
             finding = "no client deleted a znode at or below %s in that time";
         }
-        return new IOException(
+        return new MissingLogException(
                 finding.formatted(text.root())
                         + ". If the accident is older, give a backup with --from. For other"
                         + " changes, use --session or --at. zabra log --history shows which session"

@@ -11,8 +11,12 @@ import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
+import zabra.tools.connect.AdminClient;
+import zabra.tools.connect.Purpose;
+import zabra.tools.history.MissingLogException;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.Moment;
+import zabra.tools.history.OtherLogs;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
@@ -77,7 +81,25 @@ public final class UndoCommand extends Subcommand {
         connection.announce();
         try (InterruptNotice _ = merge.interruptNotice(report);
                 SourceOptions source = place.find(connection, at != null, report)) {
-            return at == null ? takeBack(source) : putBack(source);
+            try {
+                return at == null ? takeBack(source) : putBack(source);
+            } catch (MissingLogException e) {
+                nameOtherLogs(source);
+                throw e;
+            }
+        }
+    }
+
+    private void nameOtherLogs(SourceOptions source) throws InterruptedException {
+        try (Source files = source.open(report);
+                AdminClient servers =
+                        new AdminClient(
+                                new Connections(connection).endpointsOfAnyMember(),
+                                Purpose.STATUS)) {
+            OtherLogs.lines(files, servers.search().servers(), System.currentTimeMillis())
+                    .forEach(report::note);
+        } catch (IOException e) {
+            report.warn("cannot ask which server has more of the log: " + Failure.text(e));
         }
     }
 
@@ -109,7 +131,7 @@ public final class UndoCommand extends Subcommand {
             Optional<String> gap =
                     changes.load(files, mistake.selection().firstZxid(), report::progress);
             if (gap.isPresent()) {
-                throw new IOException(
+                throw new MissingLogException(
                         "these files do not show all that has happened since: "
                                 + gap.get()
                                 + ". Use another server's files, or put the whole subtree back with"

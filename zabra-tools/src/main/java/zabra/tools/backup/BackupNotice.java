@@ -81,6 +81,10 @@ public final class BackupNotice {
                 next = now.plus(PAUSE_AFTER_REFUSAL);
             } else if (store.isPresent()) {
                 server.ask(OwnWord.backupNotice(Operations.NOTE_STORE.with(store.get())));
+                Optional<Long> reach = store.get().reachMillis();
+                if (reach.isPresent()) {
+                    server.ask(OwnWord.backupNotice(Operations.NOTE_REACH.with(reach.get())));
+                }
             }
         } catch (IOException e) {
             // The status then shows an older backup, which is the safe side.

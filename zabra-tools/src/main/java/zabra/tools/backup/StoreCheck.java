@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,7 @@ public final class StoreCheck {
         BackupKeys read() throws IOException;
     }
 
-    private record Verdict(String problem, Instant began) {}
+    private record Verdict(String problem, Instant began, Optional<Instant> oldest) {}
 
     private final ObjectStore objects;
     private final Keys keys;
@@ -39,6 +40,9 @@ public final class StoreCheck {
 
     /** The directories that were last found to be one history. To compare them needs downloads. */
     private List<Object> compared = List.of();
+
+    /** The oldest moment in the last listing from which the store has each transaction. */
+    private Optional<Instant> oldest = Optional.empty();
 
     public StoreCheck(
             ObjectStore objects,
@@ -64,7 +68,11 @@ public final class StoreCheck {
             background.execute(() -> run(stored));
         }
         return last.map(known ->
-                new ServerFacts.Store(known.problem.isEmpty(), age(known).abs().toMillis()));
+                new ServerFacts.Store(
+                        known.problem.isEmpty(),
+                        age(known).abs().toMillis(),
+                        known.oldest.map(
+                                time -> Duration.between(time, clock.instant()).toMillis())));
     }
 
     private Duration age(Verdict verdict) {
@@ -82,7 +90,7 @@ public final class StoreCheck {
                                 ? "A restore would take the store again"
                                 : "A restore would not take the store: " + problem);
             }
-            last = Optional.of(new Verdict(problem, began));
+            last = Optional.of(new Verdict(problem, began, oldest));
         } finally {
             running.set(false);
         }
@@ -94,6 +102,7 @@ public final class StoreCheck {
             List<Series> all = Series.list(store, "");
             requireOneHistory(store, all);
             long end = all.stream().mapToLong(Series::lastZxid).max().orElse(0);
+            oldest = oldestMoment(all, end);
             return ContinuousBackup.reaches(end, stored)
                             && all.stream()
                                     .anyMatch(one ->
@@ -106,6 +115,24 @@ public final class StoreCheck {
         } catch (IOException | RuntimeException e) {
             return FailureText.of(e);
         }
+    }
+
+    /** Follows the series back from the end, as long as each one reaches the next. */
+    private static Optional<Instant> oldestMoment(List<Series> all, long end) {
+        Optional<Instant> oldest = Optional.empty();
+        long reached = end;
+        for (Series one :
+                all.stream()
+                        .sorted(Comparator.comparingLong(Series::lastZxid).reversed())
+                        .toList()) {
+            Optional<Piece> first = one.firstUsableSnapshot();
+            if (first.isPresent() && one.lastZxid() >= reached) {
+                Instant upload = Instant.ofEpochMilli(first.get().timeMillis());
+                oldest = oldest.filter(upload::isAfter).or(() -> Optional.of(upload));
+                reached = Math.min(reached, first.get().zxid());
+            }
+        }
+        return oldest;
     }
 
     private void requireOneHistory(PieceStore store, List<Series> all) throws IOException {

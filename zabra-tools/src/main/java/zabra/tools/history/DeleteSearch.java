@@ -83,7 +83,7 @@ public final class DeleteSearch {
                 .run(source, since);
         runs.finish();
         if (first == null) {
-            throw new IOException(LogSearch.nothingBetween(source, since, until));
+            throw new MissingLogException(LogSearch.nothingBetween(source, since, until));
         }
         List<DeleteRun> all = runsOfInterest();
         // The only accident is taken back in any case, which saves a pass over the files.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,12 +48,28 @@ public record History(String name, StoredHistory files) {
                 if (next == null) {
                     throw new StorageException(e.kind(), text, e);
                 }
+                boolean received =
+                        e.kind() == StorageException.Kind.MISSING && files.isReceived(next);
                 gaps.accept(
                         new StorageException(
-                                e.kind(), text + ", and after " + Zxid.toString(next), e));
+                                e.kind(),
+                                received
+                                        ? gapText(reached, next)
+                                        : text + ", and after " + Zxid.toString(next),
+                                e));
                 reached = next;
             }
         }
+    }
+
+    private String gapText(long last, long state) {
+        return "the log in %s has a gap after %s, up to %s, where the server has received the leader's state"
+                .formatted(name, Zxid.toString(last), Zxid.toString(state));
+    }
+
+    /** Without the older series of a server. */
+    History present() {
+        return new History(name, files.withoutOlderSeries());
     }
 
     NavigableSet<Long> snapshotZxids() throws IOException {
@@ -142,7 +159,26 @@ public record History(String name, StoredHistory files) {
         return name
                 + (first.isEmpty()
                         ? " has no snapshot that its log follows"
-                        : " covers " + first.get() + " to " + find(Moment.END).orElseThrow());
+                        : " covers "
+                                + first.get()
+                                + " to "
+                                + find(Moment.END).orElseThrow()
+                                + gaps());
+    }
+
+    private String gaps() throws IOException {
+        List<StoredHistory.Span> spans = files.withoutOlderSeries().spans().reversed();
+        StringJoiner text = new StringJoiner(" and ", ", except ", "").setEmptyValue("");
+        for (int i = 1; i < spans.size(); i++) {
+            if (spans.get(i - 1).last() < spans.get(i).after()) {
+                text.add(
+                        "between %s and %s"
+                                .formatted(
+                                        Zxid.toString(spans.get(i - 1).last()),
+                                        Zxid.toString(spans.get(i).after())));
+            }
+        }
+        return text.toString();
     }
 
     /** Finds the transactions on both sides of a moment. */

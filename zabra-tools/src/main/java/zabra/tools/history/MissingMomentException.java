@@ -1,9 +1,7 @@
 package zabra.tools.history;
 
-import java.io.IOException;
-
 /** A source cannot give the tree of a moment. */
-public final class MissingMomentException extends IOException {
+public final class MissingMomentException extends MissingLogException {
     private final String problem;
 
     /**

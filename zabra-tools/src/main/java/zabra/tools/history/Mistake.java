@@ -46,7 +46,7 @@ public record Mistake(
 
     /** The failure for files that have only the part from {@code zxid} on. */
     public static IOException tooShort(String reason, long zxid) {
-        return new IOException(
+        return new MissingLogException(
                 "the files do not reach back far enough: "
                         + reason
                         + ". Give a backup, or another server's files, with --from. To take back"

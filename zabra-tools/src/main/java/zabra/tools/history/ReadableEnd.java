@@ -15,7 +15,7 @@ import zabra.tree.DataTree;
 public record ReadableEnd(PastTree<DataTree> past, String damage) {
     /** Empty if the log is not damaged, or if no snapshot leads up to the damage. */
     public static Optional<ReadableEnd> of(Source source, Replay replay) throws IOException {
-        History history = source.histories().getFirst();
+        History history = source.histories().getFirst().present();
         long failed = Long.MAX_VALUE;
         // An older snapshot leads to an earlier end if the newest one is damaged, too.
         for (DataFile snapshot : history.files().snapshots()) {

@@ -43,11 +43,11 @@ public final class SessionSearch {
                 .warningOfLateBeginning(warnings)
                 .run(source, since);
         if (first == null) {
-            throw new IOException(LogSearch.nothingBetween(source, since, until));
+            throw new MissingLogException(LogSearch.nothingBetween(source, since, until));
         }
         String name = "session " + Zxid.toString(session);
         if (kinds.isEmpty()) {
-            throw new IOException(
+            throw new MissingLogException(
                     "%s changed nothing at or below %s from %s to %s"
                             .formatted(name, root, first, last));
         }

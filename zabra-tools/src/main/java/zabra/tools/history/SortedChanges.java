@@ -3,8 +3,10 @@ package zabra.tools.history;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
@@ -16,6 +18,7 @@ import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.server.data.history.Change;
+import zabra.storage.FailureText;
 
 /**
  * The changes of a subtree and of its ancestors, from one transaction to the end of the log. They
@@ -53,6 +56,9 @@ public final class SortedChanges implements Closeable {
             List<Acl> acl,
             long number,
             boolean numbered) {
+        /** In place of the session, for a change that only the trees around a gap show. */
+        public static final long IN_GAP = -1;
+
         private void write(JuteWriter out) {
             out.writeString(path).writeString(kind.name()).writeLong(session).writeLong(zxid);
             Acl.writeList(out.writeSlice(data), acl);
@@ -78,6 +84,7 @@ public final class SortedChanges implements Closeable {
     }
 
     private final String root;
+    private final Scratch scratch;
     private final long heapBytesMax;
     private final SortedRuns<Entry> runs;
     private final List<Entry> recent = new ArrayList<>();
@@ -85,27 +92,71 @@ public final class SortedChanges implements Closeable {
     private long reached;
     private String gap;
 
+    /** Why the log lacks the transactions directly before the next one; null if it has them. */
+    private String openGap;
+
+    private final Set<String> changedGaps = new LinkedHashSet<>();
+
     public SortedChanges(String root, Scratch scratch) {
         this.root = root;
+        this.scratch = scratch;
         heapBytesMax = scratch.heapBytes() / 2;
         runs = new SortedRuns<>(scratch.directory(), Entry::path, Entry::write, Entry::read);
     }
 
-    /** Reads the log from a transaction on. Returns why a part is missing, if one is. */
+    /**
+     * Reads the log from a transaction on. {@link GapChanges} fills each gap before a received
+     * state. Returns why any other part is missing, if one is.
+     */
     public Optional<String> load(Source source, long firstZxid, Consumer<String> progress)
             throws IOException {
         new LogWalk(
                         txn -> {
+                            fillGap(source, txn.zxid(), progress);
                             reached = Math.max(reached, txn.zxid());
                             if (txn.zxid() >= firstZxid) {
                                 Change.of(txn).forEach(this::add);
                             }
                             return true;
                         },
-                        reason -> gap = gap == null && reached >= firstZxid - 1 ? reason : gap,
+                        reason ->
+                                openGap =
+                                        openGap == null && reached >= firstZxid - 1
+                                                ? reason
+                                                : openGap,
                         progress)
                 .run(source, new Moment(Moment.Kind.ZXID, firstZxid));
-        return Optional.ofNullable(gap);
+        return Optional.ofNullable(gap == null ? openGap : gap);
+    }
+
+    private void fillGap(Source source, long next, Consumer<String> progress) {
+        if (openGap == null || gap != null) {
+            return;
+        }
+        try {
+            History history = source.histories().getFirst();
+            Long state = history.snapshotZxids().lower(next);
+            if (state == null || !history.files().isReceived(state)) {
+                gap = openGap;
+                return;
+            }
+            new GapChanges(source, root, scratch, progress).find(reached, state, this::addInGap);
+            openGap = null;
+        } catch (IOException e) {
+            gap = openGap + ". " + FailureText.of(e);
+        }
+    }
+
+    private void addInGap(Entry change) {
+        if (Paths.isIn(change.path, root) || change.path.equals(Paths.parent(root))) {
+            changedGaps.add(openGap);
+        }
+        add(change);
+    }
+
+    /** Describes each gap in which the subtree, or the children of its parent, have changed. */
+    public List<String> changedGaps() {
+        return List.copyOf(changedGaps);
     }
 
     /** Adds what has been logged since the last load. Returns why a part is missing, if one is. */
@@ -154,7 +205,7 @@ public final class SortedChanges implements Closeable {
         if (!Paths.isIn(path, root) && !Paths.isIn(root, path)) {
             return;
         }
-        recent.add(
+        add(
                 new Entry(
                         path,
                         kind,
@@ -164,11 +215,15 @@ public final class SortedChanges implements Closeable {
                         acl == null ? Acl.OPEN : acl,
                         number,
                         kind == Kind.CREATE && isNumbered(txn.txn())));
+    }
+
+    private void add(Entry change) {
+        recent.add(change);
         heapBytes +=
                 OVERHEAD_BYTES
-                        + 2L * path.length()
-                        + (data == null ? 0 : data.length())
-                        + (acl == null ? 0 : HeapBytes.ofAcl(acl));
+                        + 2L * change.path.length()
+                        + (change.data == null ? 0 : change.data.length())
+                        + (change.acl.equals(Acl.OPEN) ? 0 : HeapBytes.ofAcl(change.acl));
         if (heapBytes > heapBytesMax) {
             runs.spill(recent);
             heapBytes = 0;

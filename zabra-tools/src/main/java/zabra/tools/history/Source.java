@@ -207,7 +207,7 @@ public final class Source implements Closeable {
                     path + ": this server has not finished copying its data. Use another server");
         }
         directory = path;
-        histories.add(new History(path.toString(), files));
+        histories.add(new History(path.toString(), files.withOlderSeries()));
     }
 
     private void addSeries(String place, Consumer<String> notes) throws IOException {

@@ -50,12 +50,12 @@ public record Verification(
         }
     }
 
-    /** Checks each history of a source. */
+    /** Checks each history of a source. No start or backup needs the older series of a server. */
     public static List<Verification> of(Source source, Consumer<String> progress)
             throws IOException {
         List<Verification> results = new ArrayList<>();
         for (History history : source.histories()) {
-            results.add(checkDespitePurges(source, history, progress));
+            results.add(checkDespitePurges(source, history.present(), progress));
         }
         source.unreadable()
                 .forEach((name, reason) ->

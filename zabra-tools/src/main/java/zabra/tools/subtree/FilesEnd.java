@@ -1,13 +1,17 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import zabra.admin.export.Node;
 import zabra.protocol.Zxid;
+import zabra.tools.history.MissingLogException;
 
 /**
  * Notices that the files of an undo end too early, as those of a backup or of a server that has
- * stopped. A busy application is always ahead of the files, so its ordinary work does not count.
+ * stopped, or that a gap in their log hides a change. A busy application is always ahead of the
+ * files, so its ordinary work does not count.
  */
 final class FilesEnd {
     private final TakeBack.Past past;
@@ -23,11 +27,20 @@ final class FilesEnd {
 
     /** Fails if the mistake may have gone on after the files end. {@code live} may be null. */
     void compare(ZnodeHistory history, Node live) throws IOException {
+        if (history.deletedInGap && mayBeAccident(history.path)) {
+            throw new MissingLogException(
+                    String.join("; ", past.changes().changedGaps())
+                            + ". Somebody has deleted "
+                            + history.path
+                            + " there, so these files may lack a part of the accident. Nothing was"
+                            + " changed. Run the command on a server that has that part, or take"
+                            + " back only the listed deletes with --until "
+                            + end);
+        }
         if (live == null
                 && history.logged != null
                 && history.logged.kind() == Node.Kind.PERSISTENT
-                && !past.mistake().isConsumed().test(history.path)
-                && !past.hasChosenEnd()) {
+                && mayBeAccident(history.path)) {
             throw new IOException(
                     "the files end at "
                             + end
@@ -48,7 +61,22 @@ final class FilesEnd {
         }
     }
 
-    Optional<String> warning() {
+    private boolean mayBeAccident(String deleted) {
+        return !past.mistake().isConsumed().test(deleted) && !past.hasChosenEnd();
+    }
+
+    List<String> warnings() {
+        Stream<String> ofGaps =
+                past.changes().changedGaps().stream()
+                        .map(gap ->
+                                gap
+                                        + ". The changes there count as those of other sessions. If"
+                                        + " an earlier undo ran in that time, what the application"
+                                        + " has deleted since comes back again");
+        return Stream.concat(ofGaps, ofEnd().stream()).toList();
+    }
+
+    private Optional<String> ofEnd() {
         return Optional.ofNullable(returned)
                 .map(path ->
                         "the files end at "

@@ -65,7 +65,7 @@ public final class TakeBack implements PastMerge {
         Rights rights = Rights.of(client, logins);
         Trial trial = new Trial(client, rights, shown.record(plan));
         steps(rights, trial, end::compare);
-        end.warning().ifPresent(plan::warn);
+        end.warnings().forEach(plan::warn);
         trial.finish();
     }
 

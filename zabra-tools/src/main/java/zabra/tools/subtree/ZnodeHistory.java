@@ -82,6 +82,9 @@ final class ZnodeHistory {
      */
     Node displaced;
 
+    /** Whether a gap of the log hides who has deleted a persistent znode of this path. */
+    boolean deletedInGap;
+
     private boolean ownCreate;
 
     private int sequence;
@@ -166,6 +169,10 @@ final class ZnodeHistory {
     }
 
     private void delete(SortedChanges.Entry change, boolean own) {
+        deletedInGap |=
+                change.session() == SortedChanges.Entry.IN_GAP
+                        && logged != null
+                        && logged.kind() == Node.Kind.PERSISTENT;
         if (own && replaced && !ownCreate && !logged.isEphemeral()) {
             deletedLater = logged;
             deletedUnrelated |= nameReused;

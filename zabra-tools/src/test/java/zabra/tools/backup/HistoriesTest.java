@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.admin.reports.ServerFacts;
 import zabra.protocol.Zxid;
 import zabra.storage.StoredHistory.DataFile;
 import zabra.tools.history.ScriptedServer;
@@ -106,6 +107,28 @@ final class HistoriesTest {
                 .poll(stored)
                 .orElseThrow()
                 .restorable();
+    }
+
+    private Optional<Long> reachMillis(long stored) {
+        return new StoreCheck(store, () -> BackupKeys.NONE, () -> now, Runnable::run, _ -> {})
+                .poll(stored)
+                .flatMap(ServerFacts.Store::reachMillis);
+    }
+
+    @Test
+    void theStoreReachesBackThroughTheSeriesThatJoin() throws IOException {
+        ScriptedServer server = server(0, 1, 20);
+        copy("one", server, 20);
+        purge(server);
+        server.commit(21, 30);
+        copy("two", server, 30);
+        assertThat(reachMillis(30)).contains(4_000L);
+
+        server.commit(31, 40);
+        purge(server);
+        server.commit(41, 50);
+        copy("three", server, 50);
+        assertThat(reachMillis(50)).contains(0L);
     }
 
     /** As if Zabra 0.2.0 had written the store. */

@@ -151,6 +151,7 @@ class EnsembleCheckTest {
                                 "",
                                 Optional.of(ServerFacts.Connections.of(Map.of(), 1000, 60)),
                                 Optional.of(true),
+                                Optional.empty(),
                                 Optional.empty()),
                         List.of(),
                         true,

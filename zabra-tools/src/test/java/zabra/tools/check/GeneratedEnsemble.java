@@ -195,6 +195,7 @@ final class GeneratedEnsemble {
                                         1000,
                                         60)),
                         Optional.of(true),
+                        Optional.empty(),
                         Optional.empty()),
                 List.of(ServerFacts.OwnFinding.of(own.found("Planted."))),
                 true,

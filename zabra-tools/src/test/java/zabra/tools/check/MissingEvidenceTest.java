@@ -203,6 +203,7 @@ final class MissingEvidenceTest {
                         old.ownLine(),
                         old.connections(),
                         old.provesChanges(),
+                        Optional.empty(),
                         Optional.empty()),
                 findings,
                 complete,

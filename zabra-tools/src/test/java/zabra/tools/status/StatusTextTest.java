@@ -44,6 +44,7 @@ final class StatusTextTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         List.of(new Assessment.Line(severity, id, "", "Text.", "", false)),
                         List.of(server)));
     }

@@ -79,6 +79,12 @@ public record Handlers(Dispatcher dispatcher, Peer peer, Timeline timeline) {
                     facts.noteStore(store);
                     return Reports.NONE;
                 });
+        dispatcher.bind(
+                Operations.NOTE_REACH,
+                (millis, _) -> {
+                    facts.noteReach(millis);
+                    return Reports.NONE;
+                });
         dispatcher.bind(Operations.CAPACITY, (_, _) -> capacity.report().table());
         dispatcher.bind(
                 Operations.OVERVIEW, (_, caller) -> overview(caller, capacity.report(), samples));

@@ -7,8 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.admin.operations.AdminException;
 import zabra.admin.operations.Call;
+import zabra.admin.operations.Operation;
 import zabra.admin.operations.Operations;
 import zabra.admin.operations.OwnWord;
+import zabra.admin.reports.Reports;
 import zabra.json.JsonRecords;
 import zabra.network.client.Words;
 import zabra.server.views.words.FourLetterWords;
@@ -83,12 +85,14 @@ public record WordEntrance(FourLetterWords others, Dispatcher dispatcher) implem
                 new String(
                         ByteBuffer.allocate(Long.BYTES).putLong(argument).array(),
                         StandardCharsets.US_ASCII);
+        Operation<?, Reports.None> note =
+                switch (age.charAt(0)) {
+                    case 'y', 'n' -> Operations.NOTE_STORE;
+                    case 'r' -> Operations.NOTE_REACH;
+                    default -> Operations.NOTE_BACKUP;
+                };
         try {
-            dispatcher.run(
-                    caller,
-                    new Call<>(
-                            age.matches("[yn].*") ? Operations.NOTE_STORE : Operations.NOTE_BACKUP,
-                            "/" + age));
+            dispatcher.run(caller, new Call<>(note, "/" + age));
             return OwnWord.NOTED;
         } catch (AdminException e) {
             return e.isRefusal() ? "" : "bkup is only for zabra backup.\n";

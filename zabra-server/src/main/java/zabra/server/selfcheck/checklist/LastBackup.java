@@ -38,6 +38,7 @@ final class LastBackup {
     private final SharedRead<Mark> write;
     private volatile Optional<Mark> told = Optional.empty();
     private volatile Optional<StoreMark> store = Optional.empty();
+    private volatile Optional<Long> storeBeginMillis = Optional.empty();
     private volatile boolean failed;
     private Optional<Long> writtenMillis = Optional.empty();
 
@@ -94,11 +95,17 @@ final class LastBackup {
                                 clock.monotonicMillis() - checked.ageMillis()));
     }
 
+    void noteReach(long millis) {
+        storeBeginMillis = Optional.of(clock.monotonicMillis() - millis);
+    }
+
     /** Empty if no backup has told this process about its store within a day. */
     Optional<ServerFacts.Store> store() {
         return store.map(mark ->
                         new ServerFacts.Store(
-                                mark.restorable, clock.monotonicMillis() - mark.monotonicMillis))
+                                mark.restorable,
+                                clock.monotonicMillis() - mark.monotonicMillis,
+                                storeBeginMillis.map(begin -> clock.monotonicMillis() - begin)))
                 .filter(known -> known.ageMillis() <= Backup.SINGLE_MILLIS_MAX);
     }
 

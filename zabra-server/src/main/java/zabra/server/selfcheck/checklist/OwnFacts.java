@@ -13,6 +13,7 @@ import zabra.admin.findings.Finding;
 import zabra.admin.findings.FindingKind;
 import zabra.admin.reports.ServerFacts;
 import zabra.admin.reports.ServerFacts.Backup;
+import zabra.admin.reports.ServerFacts.LogSpan;
 import zabra.admin.reports.ServerFacts.OwnFinding;
 import zabra.admin.verdict.Findings;
 import zabra.network.client.ClientListener;
@@ -23,6 +24,7 @@ import zabra.peer.durable.LogWriter;
 import zabra.peer.port.Clock;
 import zabra.protocol.Acl;
 import zabra.protocol.text.DurationText;
+import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.ServerStorage;
 import zabra.server.run.DamageStats;
@@ -35,6 +37,8 @@ import zabra.server.serving.ports.ClientPorts;
 import zabra.server.telemetry.events.ServerEvents;
 import zabra.server.telemetry.status.CapacityWarning;
 import zabra.server.telemetry.status.ServerVersion;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.StoredHistory;
 
 /**
  * Collects this server's facts when somebody asks. It needs neither a quorum nor the replica
@@ -50,7 +54,7 @@ public final class OwnFacts {
 
     private record Measured(List<CapacityWarning> capacity, List<Acl> rootAcl) {}
 
-    private record Seen(Optional<Backup> backup, List<Finding> findings) {}
+    private record Seen(Optional<Backup> backup, List<LogSpan> log, List<Finding> findings) {}
 
     private final Supplier<ServerConfig> config;
     private final LiveServerStatus status;
@@ -110,6 +114,11 @@ public final class OwnFacts {
 
     public void noteStore(ServerFacts.Store store) {
         lastBackup.note(store);
+    }
+
+    /** Takes the age of the oldest moment in the store of a backup. */
+    public void noteReach(long millis) {
+        lastBackup.noteReach(millis);
     }
 
     /**
@@ -189,7 +198,8 @@ public final class OwnFacts {
                         config.get().ensemble().map(own -> own.self().toString()).orElse(""),
                         Optional.of(open),
                         Optional.of(true),
-                        events.abstains()),
+                        events.abstains(),
+                        seen.map(Seen::log)),
                 found.stream().map(OwnFinding::of).toList(),
                 seen.isPresent() && ofTree.isPresent(),
                 config.get().monitor().accepted().stream()
@@ -237,7 +247,28 @@ public final class OwnFacts {
     private Seen readDisk() throws IOException {
         List<Finding> found = new ArrayList<>(SavedCopies.check(config.get().dirs()));
         LogFindings.afterLoss(config.get().dirs()).ifPresent(found::add);
-        return new Seen(lastBackup.read(), found);
+        return new Seen(lastBackup.read(), logSpans(), found);
+    }
+
+    private List<LogSpan> logSpans() throws IOException {
+        DataDirs dirs = config.get().dirs();
+        long now = clock.wallMillis();
+        return new StoredHistory(
+                        FileSystemDisk.unchecked(dirs.snapshotFiles()),
+                        FileSystemDisk.unchecked(dirs.logFiles()))
+                .spans().stream()
+                        .limit(LogSpan.COUNT_MAX)
+                        .map(span ->
+                                new LogSpan(
+                                        span.after(),
+                                        Math.max(0, now - span.beginMillis()),
+                                        span.last() == Long.MAX_VALUE
+                                                ? Optional.empty()
+                                                : Optional.of(
+                                                        new LogSpan.End(
+                                                                span.last(),
+                                                                now - span.endMillis()))))
+                        .toList();
     }
 
     /** The findings for the limits that are near. */

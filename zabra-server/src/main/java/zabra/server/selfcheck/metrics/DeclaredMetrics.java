@@ -286,6 +286,12 @@ public final class DeclaredMetrics {
         t.ifPresent(s -> s.status.findingsAgeMillis())
                 .own("findings_age_ms", "the age of the metric `finding`")
                 .gauge(Long::longValue);
+        t.ifPresent(s -> s.status.undoReachMillis())
+                .own(
+                        "undo_reach_ms",
+                        "[how far back an undo reaches](undo.md#how-far-back-an-undo-reaches); only"
+                                + " on a leader or a standalone server")
+                .gauge(Long::longValue);
     }
 
     private static void access(MetricTable<AccessControl> t) {

@@ -270,6 +270,10 @@ public final class LiveServerStatus implements ServerStatus {
         return findings.ageMillis();
     }
 
+    Optional<Long> undoReachMillis() {
+        return findings.undoReachMillis();
+    }
+
     long filesAgeMillis() {
         return files.ageMillis();
     }

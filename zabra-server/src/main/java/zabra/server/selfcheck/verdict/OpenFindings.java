@@ -17,6 +17,7 @@ import zabra.admin.survey.MemberStatus;
 import zabra.admin.verdict.Assessment;
 import zabra.admin.verdict.Findings;
 import zabra.admin.verdict.Judge;
+import zabra.admin.verdict.UndoReach;
 import zabra.network.timer.PeriodicTask;
 import zabra.peer.port.Clock;
 
@@ -42,6 +43,7 @@ public final class OpenFindings implements AutoCloseable {
     private List<Assessment.Line> shared = List.of();
     private int ticksAsLeader;
     private volatile Map<String, String> open = Map.of();
+    private volatile Optional<Long> undoBeginMillis = Optional.empty();
     private volatile Optional<Long> renewedMillis = Optional.empty();
 
     /**
@@ -68,14 +70,24 @@ public final class OpenFindings implements AutoCloseable {
         return renewedMillis.map(then -> clock.monotonicMillis() - then);
     }
 
+    /** How far back an undo reaches. Only a leader and a standalone server know that. */
+    public Optional<Long> undoReachMillis() {
+        return undoBeginMillis.map(begin -> clock.monotonicMillis() - begin);
+    }
+
     void renew() {
         ServerFacts facts = own.get();
         MemberStatus self = MemberStatus.of(facts, "", -1);
         if (!self.leads() && self.mode() != MemberStatus.Mode.ELSEWHERE) {
             ticksAsLeader = 0;
             shared = List.of();
+            undoBeginMillis = Optional.empty();
         } else if (ticksAsLeader++ % TICKS_PER_SURVEY == 0) {
-            shared = ofNoServer(ensemble.get());
+            Judge judge = ensemble.get();
+            shared = ofNoServer(judge);
+            undoBeginMillis =
+                    UndoReach.of(judge.servers())
+                            .map(reach -> clock.monotonicMillis() - reach.millis());
         }
         Map<String, String> severities = new TreeMap<>();
         Stream.concat(

@@ -53,6 +53,7 @@ final class OpenFindingsTest {
                         "",
                         Optional.empty(),
                         Optional.of(true),
+                        Optional.empty(),
                         Optional.empty()),
                 List.of(ServerFacts.OwnFinding.of(found.found("Planted."))),
                 true,
