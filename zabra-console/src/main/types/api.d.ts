@@ -170,12 +170,13 @@ type PastChange = {
   ephemeral: boolean;
   before: PastValue | null;
   after: PastValue | null;
-  undo: string | null;
+  /** The command that takes the change back. */
+  command: string | null;
   /** Only for administrators. */
   who?: string;
 };
 /** The last piece has no `ticket`, and says when the server's files `begin`. */
-type HistoryPiece = { changes: PastChange[]; ticket: string | null; begin: number | null; undo: string };
+type HistoryPiece = { changes: PastChange[]; ticket: string | null; begin: number | null };
 
 /** Each call with its request and its reply. */
 type Calls = {

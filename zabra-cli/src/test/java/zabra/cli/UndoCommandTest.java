@@ -163,6 +163,8 @@ final class UndoCommandTest extends UndoFixture {
         "2, undo @ ~/zoo.cfg --accident all --session 1, either --accident or --session",
         "2, undo @ ~/zoo.cfg --accident 2, takes zxids",
         "2, undo @ ~/zoo.cfg --delete, --delete needs",
+        "2, undo @ ~/zoo.cfg --only data, --only needs --at",
+        "2, undo @ ~/zoo.cfg --only data --at 1m --delete, does not go with --delete",
         "2, log ~/zoo.cfg --follow --summary, either --follow or --summary",
         "1, undo @ ~/zoo.cfg --session 1, session 0x1 changed nothing",
         "1, undo @ ~, 'If the server is ZooKeeper, or is stopped, add --server'"

@@ -3,12 +3,16 @@ package zabra.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
@@ -74,7 +78,23 @@ final class UndoServer implements AutoCloseable {
     Run runOffered(String output, String offer) {
         List<String> lines = output.lines().dropWhile(line -> !line.startsWith(offer)).toList();
         assertThat(lines).as("%s in %s", offer, output).isNotEmpty();
-        return run(0, lines.get(1).replaceFirst("^  zabra ", "") + " --yes");
+        return paste(lines.get(1));
+    }
+
+    /** Lets a shell split a printed command into words, runs it, and expects success. */
+    Run paste(String command) {
+        try {
+            Process shell = new ProcessBuilder("sh").start();
+            try (Writer script = shell.outputWriter(UTF_8)) {
+                script.write("zabra() { printf '%s\\0' \"$@\"; }\n" + command + " --yes\n");
+            }
+            String words = new String(shell.getInputStream().readAllBytes(), UTF_8);
+            Run run = Run.of(Pattern.compile("\0").splitAsStream(words).toArray(String[]::new));
+            assertThat(run.code()).as("%s: %s", command, run).isZero();
+            return run;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns null if the znode does not exist. */

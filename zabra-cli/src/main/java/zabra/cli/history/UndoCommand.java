@@ -1,7 +1,9 @@
 package zabra.cli.history;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,6 +53,7 @@ import zabra.tools.subtree.Undo;
             "  zabra undo /app zoo.cfg --session 0x100007a3c2f0001 --values",
             "  zabra undo /app zoo.cfg --server zk1:2181 --auth-file super.txt",
             "  zabra undo /app/config zoo.cfg --at 10m --overwrite",
+            "  zabra undo /app zoo.cfg --at before:0x1000001ab --only data --overwrite",
             "  zabra undo /app zoo.cfg --from backup.zip --at end"
         })
 public final class UndoCommand extends Subcommand {
@@ -62,6 +65,14 @@ public final class UndoCommand extends Subcommand {
             converter = MomentConverter.class,
             description = "When the subtree was right: " + Moment.FORMS + ".")
     private Moment at;
+
+    @Option(
+            names = "--only",
+            paramLabel = "data|acl",
+            split = ",",
+            description =
+                    "With --at: put back only this part of the znode PATH, and no znode below it.")
+    private Set<Undo.Part> only = new HashSet<>();
 
     @Mixin private MistakeOptions choice;
     @Mixin private UndoSource place;
@@ -75,6 +86,9 @@ public final class UndoCommand extends Subcommand {
         choice.check(at != null, report);
         if (at == null && !choice.isSession() && merge.rules().delete()) {
             throw report.usage("--delete needs --at or --session");
+        }
+        if (!only.isEmpty() && (at == null || merge.rules().delete())) {
+            throw report.usage("--only needs --at, and does not go with --delete");
         }
         // A path in --server makes the search of the files miss, so that refusal must come first.
         connection.addresses();
@@ -110,12 +124,13 @@ public final class UndoCommand extends Subcommand {
                 servers,
                 client ->
                         new Undo(
-                                client,
-                                connection.credentials(),
-                                past,
-                                subtree.path(),
-                                merge.rules(),
-                                report::progress),
+                                        client,
+                                        connection.credentials(),
+                                        past,
+                                        subtree.path(),
+                                        merge.rules(),
+                                        report::progress)
+                                .only(only),
                 new JsonObject().put("moment", past.point().json()),
                 0);
     }

@@ -83,7 +83,7 @@ public final class Console implements AutoCloseable {
         pages.add("overview", Access.READ, (user, _) -> overview.overview(user));
         exports = new ExportApi(browser, members.ownId(), clock);
         addTreeCalls(new TreeApi(browser));
-        HistoryApi history = new HistoryApi(browser, config.get().dirs(), administrators, clock);
+        HistoryApi history = new HistoryApi(browser, config.get(), administrators, clock);
         pages.add("history", Access.READ, history::piece);
         new LoadApi(dispatcher, status).addTo(pages);
         pages.add("access", Access.READ, new AccessApi(dispatcher)::overview);

@@ -15,6 +15,7 @@ import zabra.peer.port.Clock;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
 import zabra.server.config.DataDirs;
+import zabra.server.config.ServerConfig;
 import zabra.server.console.HistoryPiece.Position;
 import zabra.server.console.HistoryPiece.Question;
 import zabra.server.data.history.Change;
@@ -44,6 +45,7 @@ final class HistoryApi {
 
     private final TreeBrowser browser;
     private final DataDirs dirs;
+    private final UndoCommands commands;
     private final Predicate<UserSession> administrators;
     private final Clock clock;
     private final HistoryTickets tickets = new HistoryTickets();
@@ -51,11 +53,12 @@ final class HistoryApi {
 
     HistoryApi(
             TreeBrowser browser,
-            DataDirs dirs,
+            ServerConfig config,
             Predicate<UserSession> administrators,
             Clock clock) {
         this.browser = browser;
-        this.dirs = dirs;
+        dirs = config.dirs();
+        commands = UndoCommands.of(config);
         this.administrators = administrators;
         this.clock = clock;
     }
@@ -130,8 +133,9 @@ final class HistoryApi {
         return new JsonObject()
                 .put("changes", json(question, rows, pace))
                 .put("ticket", older.map(next -> tickets.write(question, next)).orElse(null))
-                .put("begin", older.isPresent() ? null : beginMillis(files, snapshots).orElse(null))
-                .put("undo", HistoryRow.undoOf(question.path()).toString());
+                .put(
+                        "begin",
+                        older.isPresent() ? null : beginMillis(files, snapshots).orElse(null));
     }
 
     /**
@@ -175,11 +179,15 @@ final class HistoryApi {
         }
     }
 
+    private JsonObject json(Question question, HistoryRow row) {
+        return row.json().put("command", commands.forChange(question.path(), row).orElse(null));
+    }
+
     /** Only an administrator may see other clients' sessions, addresses and identities. */
     private List<JsonObject> json(Question question, List<HistoryRow> rows, SearchPace pace)
             throws IOException {
         if (!question.administrator() || rows.isEmpty()) {
-            return rows.stream().map(row -> row.json(question.path())).toList();
+            return rows.stream().map(row -> json(question, row)).toList();
         }
         Map<Long, List<SessionRecord>> clients =
                 SessionFile.readNewest(
@@ -189,7 +197,7 @@ final class HistoryApi {
         return rows.stream()
                 .map(row -> {
                     List<SessionRecord> known = clients.getOrDefault(row.session(), List.of());
-                    return row.json(question.path()).put("who", Change.who(row.session(), known));
+                    return json(question, row).put("who", Change.who(row.session(), known));
                 })
                 .toList();
     }

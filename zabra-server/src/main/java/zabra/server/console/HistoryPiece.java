@@ -10,6 +10,7 @@ import zabra.peer.access.StoredAccess;
 import zabra.peer.access.TreeRules;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.Txn;
 import zabra.server.data.history.Change;
@@ -152,6 +153,8 @@ final class HistoryPiece {
                         change.txn().sessionId(),
                         change.kind(),
                         ephemeral,
+                        change.txn().sessionId() == 0
+                                || change.txn().txn().op() == OpCode.DELETE_CONTAINER,
                         showsOld ? shown(oldData, offset, oldAcl) : null,
                         deletes ? null : shown(value.data(), offset, value.acl())));
     }

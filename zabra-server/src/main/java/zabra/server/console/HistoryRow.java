@@ -3,7 +3,6 @@ package zabra.server.console;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import zabra.json.JsonObject;
 import zabra.protocol.Acl;
@@ -11,7 +10,6 @@ import zabra.protocol.Id;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.server.data.history.Change;
-import zabra.server.data.history.ShellLine;
 import zabra.tree.acl.Acls;
 
 /**
@@ -19,6 +17,7 @@ import zabra.tree.acl.Acls;
  * long values.
  *
  * @param index the number of earlier changes of this znode in the same transaction
+ * @param automatic whether the servers have deleted an empty container or TTL znode
  * @param before null for a create, and if the user may not see the old value
  * @param after null for a delete
  */
@@ -29,6 +28,7 @@ record HistoryRow(
         long session,
         Change.Kind kind,
         boolean ephemeral,
+        boolean automatic,
         @Nullable Value before,
         @Nullable Value after) {
     private static final int DATA_BYTES_MAX = 4096;
@@ -100,30 +100,13 @@ record HistoryRow(
     }
 
     /** Without the client, whom only administrators may see. */
-    JsonObject json(String path) {
+    JsonObject json() {
         return new JsonObject()
                 .put("zxid", Zxid.toString(zxid))
                 .put("time", timeMillis)
                 .put("kind", kind.word())
                 .put("ephemeral", ephemeral)
                 .put("before", before == null ? null : before.json())
-                .put("after", after == null ? null : after.json())
-                .put("undo", undo(path).orElse(null));
-    }
-
-    /** The beginning of each undo of this path. */
-    static ShellLine undoOf(String path) {
-        return new ShellLine("undo").add(path, "zoo.cfg");
-    }
-
-    /** The command that puts the old value back. An undo never writes an ephemeral. */
-    private Optional<String> undo(String path) {
-        if (before == null || ephemeral) {
-            return Optional.empty();
-        }
-        ShellLine line = undoOf(path).add("--at", "before:" + Zxid.toString(zxid));
-        return Optional.of(
-                (kind == Change.Kind.DELETE ? line : line.add("--overwrite", "--values"))
-                        .toString());
+                .put("after", after == null ? null : after.json());
     }
 }

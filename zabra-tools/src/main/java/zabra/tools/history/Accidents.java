@@ -44,6 +44,7 @@ public final class Accidents {
         group();
         dropOldAccidents();
         dropDistantDoubts();
+        dropEarlierSubtrees();
     }
 
     /** The facts must have been read for this choice, or be those that an offer came from. */
@@ -134,6 +135,21 @@ public final class Accidents {
                         || run.changes().firstMillis()
                                 > last.changes().lastMillis() + RELATED_MILLIS
                         || (last.tookRoot() && run.firstZxid() > last.lastZxid()));
+    }
+
+    /** A user who names one delete of the root does not mean the subtree of an earlier one. */
+    private void dropEarlierSubtrees() {
+        if (facts.runs().stream().noneMatch(DeleteRun::meant)) {
+            return;
+        }
+        long earlier =
+                facts.runs().stream()
+                        .filter(run -> run.tookRoot() && !run.meant())
+                        .mapToLong(DeleteRun::lastZxid)
+                        .max()
+                        .orElse(0);
+        accidents.removeIf(runs -> runs.getLast().lastZxid() <= earlier);
+        doubtful.removeIf(run -> run.lastZxid() <= earlier);
     }
 
     private Verdict decide(Choice choice) {

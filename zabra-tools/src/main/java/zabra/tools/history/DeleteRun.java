@@ -12,6 +12,7 @@ package zabra.tools.history;
  * @param outside the deletes of the same run outside the subtree, without the ordinary ones
  * @param mayBeCut whether it may have begun in a part of the log that the files lack
  * @param generation how often a deleted lasting znode was created again before the run began
+ * @param meant whether the user has ended the search at its delete of the root
  */
 public record DeleteRun(
         ChangeRun changes,
@@ -22,7 +23,8 @@ public record DeleteRun(
         boolean tookRoot,
         long outside,
         boolean mayBeCut,
-        long generation) {
+        long generation,
+        boolean meant) {
     private static final int BACKWARDS_MIN = 3;
 
     /** What one session did inside the subtree. It changes until the whole log is read. */
@@ -50,7 +52,7 @@ public record DeleteRun(
     }
 
     boolean isSuspect() {
-        return ordinary < changes.count() || backwards >= BACKWARDS_MIN;
+        return meant || ordinary < changes.count() || backwards >= BACKWARDS_MIN;
     }
 
     long firstZxid() {
@@ -74,7 +76,8 @@ public record DeleteRun(
                         later.tookRoot,
                         earlier.outside + later.outside,
                         earlier.mayBeCut,
-                        earlier.generation);
+                        earlier.generation,
+                        later.meant);
     }
 
     DeleteRun withOutside(long count) {
@@ -87,6 +90,7 @@ public record DeleteRun(
                 tookRoot,
                 count,
                 mayBeCut,
-                generation);
+                generation,
+                meant);
     }
 }

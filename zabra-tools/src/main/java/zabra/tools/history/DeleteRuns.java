@@ -54,6 +54,7 @@ final class DeleteRuns {
     }
 
     private final String root;
+    private final Moment until;
     private final Habits habits;
     private final Habits allHabits;
     private final Consumer<DeleteRun> found;
@@ -69,8 +70,10 @@ final class DeleteRuns {
     private boolean afterGap = true;
     private long completeFromMillis;
 
-    DeleteRuns(String root, Habits habits, Habits allHabits, Consumer<DeleteRun> found) {
+    DeleteRuns(
+            String root, Moment until, Habits habits, Habits allHabits, Consumer<DeleteRun> found) {
         this.root = root;
+        this.until = until;
         this.habits = habits;
         this.allHabits = allHabits;
         this.found = found;
@@ -219,6 +222,11 @@ final class DeleteRuns {
         writer.deleter.lastDeleteMillis = writer.lastDeleteMillis;
         boolean ordinary = habits.isOrdinary(path);
         int direction = direction(writer, path);
+        boolean meant =
+                path.equals(root)
+                        && until.equals(new Moment(Moment.Kind.ZXID, delete.txn().zxid()));
+        // The search ends here, and so cannot see the end of the last session of a loop.
+        writer.deleter.closed |= meant;
         writer.run =
                 DeleteRun.join(
                         writer.run,
@@ -231,7 +239,8 @@ final class DeleteRuns {
                                 path.equals(root),
                                 0,
                                 mayBeCut(writer),
-                                generation));
+                                generation,
+                                meant));
         if (!ordinary) {
             writer.run = DeleteRun.join(writer.settled, writer.run);
             writer.settled = null;

@@ -61,7 +61,7 @@ public final class DeleteSearch {
         this.until = until;
         ids = Set.copyOf(choice.ids());
         habits = new Habits(root);
-        runs = new DeleteRuns(root, habits, allHabits, this::keep);
+        runs = new DeleteRuns(root, until, habits, allHabits, this::keep);
     }
 
     /** Fails if the files have no transaction between the moments. */

@@ -47,6 +47,22 @@ final class LiveNodes implements Nodes {
                         path -> !Node.isSystem(path) && (isNew(path) || Paths.isIn(after, path)));
     }
 
+    /** Reads a znode without listing its children. Returns null if it does not exist. */
+    static Node one(ZabraClient client, String path) throws InterruptedException {
+        Permissions permissions = unlessDeleted(client.getAcl(path));
+        Znode znode = permissions == null ? null : unlessDeleted(client.get(path));
+        return znode == null ? null : node(path, znode, permissions.acl(), permissions.stat());
+    }
+
+    private static Node node(String path, Znode znode, List<Acl> acl, Stat stat) {
+        return Node.of(
+                path,
+                znode.data() == null ? null : Slice.of(znode.data()),
+                acl,
+                stat,
+                znode.stat().ephemeralOwner());
+    }
+
     private boolean isNew(String path) {
         return TreeOrder.compare(path, after) > 0;
     }
@@ -77,12 +93,7 @@ final class LiveNodes implements Nodes {
                 acl = permissions == null ? acl : permissions.acl();
             }
             if (znode != null) {
-                return Node.of(
-                        path,
-                        znode.data() == null ? null : Slice.of(znode.data()),
-                        acl,
-                        stat,
-                        znode.stat().ephemeralOwner());
+                return node(path, znode, acl, stat);
             }
             deleted = path;
         }

@@ -17,8 +17,15 @@ const KINDS = {
   delete: ["bad", "Deleted"],
 };
 
-/** @param {{path: string}} props */
-export function History({ path }) {
+/** @type {Record<string, string>} What the command of each kind of change does. */
+const PROMISES = {
+  set: "Put the old data back into this znode. Its ACL and the znodes below it stay as they are now:",
+  acl: "Put the old ACL back on this znode. Its data and the znodes below it stay as they are now:",
+  delete: "Take back the whole delete: this znode, and the znodes below it that went with it:",
+};
+
+/** @param {{path: string, server: Server}} props */
+export function History({ path, server }) {
   const [pieces, setPieces] = useState(/** @type {HistoryPiece[]} */ ([]));
   const [busy, setBusy] = useState(true);
   const [problem, setProblem] = useState("");
@@ -44,7 +51,7 @@ export function History({ path }) {
       changes.length > 0 && !changes[0].who && "Only administrators see who made them",
       button({ disabled: busy, onClick: () => search() }, "Search again"),
     ],
-    changes.map((change, index) => h(ChangeRow, { change, accident: index === 0 ? last?.undo : undefined })),
+    changes.map((change) => h(ChangeRow, { change, server })),
     problem && notice("bad", problem),
     busy ? loading() : last && ending(last, search),
   );
@@ -60,9 +67,9 @@ function ending({ ticket, begin }, search) {
   );
 }
 
-/** @param {{change: PastChange, accident?: string}} props `accident` is the undo that finds a whole delete by itself */
-function ChangeRow({ change, accident }) {
-  const { kind, before, after, undo } = change;
+/** @param {{change: PastChange, server: Server}} props */
+function ChangeRow({ change, server }) {
+  const { kind, before, after, command } = change;
   return div(
     "change",
     div(
@@ -78,19 +85,16 @@ function ChangeRow({ change, accident }) {
       before && (kind === "acl" ? aclSide("Before", before) : dataSide("Before", before, after)),
       after && (kind === "acl" ? aclSide("After", after) : dataSide("After", after, before)),
     ),
-    undo &&
+    command &&
       details(
         "",
         summary("", "Undo"),
-        p("muted", "Run this on a server, as its user and with the path of its zoo.cfg. It shows a plan, and asks."),
-        kind === "delete" && accident && command("Take back the whole delete, with the znodes below:", accident),
-        command("Put this znode and those below it back as they were just before this change:", undo),
+        p("", PROMISES[kind]),
+        pre("data command", command),
+        p("muted", `Run this on the machine of server ${server.id}, as the server's user. It shows a plan, and asks.`),
       ),
   );
 }
-
-/** @param {string} title @param {string} line */
-const command = (title, line) => [p("", title), pre("data command", visible(line))];
 
 /** @param {string} title @param {PastValue} value */
 const aclSide = (title, { acl, entries }) =>

@@ -88,7 +88,7 @@ export function Tree({ server, user, query }) {
       div(
         "stack",
         showsHistory && !hasCode(result.error, "NOAUTH")
-          ? h(History, { key: `${login} ${changes} ${path}`, path })
+          ? h(History, { key: `${login} ${changes} ${path}`, path, server })
           : loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),
       ),
     ),

@@ -1,8 +1,10 @@
 package zabra.server.data.history;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import zabra.protocol.Printable;
 
 /** Builds a command of {@code zabra} that a user can paste into a shell. */
 public final class ShellLine {
@@ -40,6 +42,26 @@ public final class ShellLine {
     }
 
     private static String quoted(String word) {
-        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[\\w@%+=:,./-]+")
+                ? word
+                : word.codePoints()
+                        .mapToObj(ShellLine::inQuotes)
+                        .collect(Collectors.joining("", "'", "'"));
+    }
+
+    /**
+     * Terminals and pages show an invisible character as an escape, which no shell reads. So printf
+     * writes that character. A shell would drop a line break that printf writes.
+     */
+    private static String inQuotes(int codePoint) {
+        String character = Character.toString(codePoint);
+        if (codePoint == '\n' || Printable.line(character).equals(character)) {
+            return character.replace("'", "'\\''");
+        }
+        StringBuilder octal = new StringBuilder();
+        for (byte each : character.getBytes(StandardCharsets.UTF_8)) {
+            octal.append("\\%03o".formatted(each));
+        }
+        return "'\"$(printf '" + octal + "')\"'";
     }
 }

@@ -13,6 +13,12 @@ final class ShellLineTest {
     }
 
     @Test
+    void writesInvisibleCharactersInAFormThatSurvivesATerminal() {
+        assertThat(new ShellLine(List.of(), "undo").add("/ü\u200cb"))
+                .hasToString("zabra undo '/ü'\"$(printf '\\342\\200\\214')\"'b'");
+    }
+
+    @Test
     void beginsWithJavaInTheImage() {
         assertThat(new ShellLine(List.of("@/zabra", "restore"), "restore"))
                 .hasToString("java @/zabra restore");

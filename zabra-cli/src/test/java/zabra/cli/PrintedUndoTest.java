@@ -1,0 +1,129 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.cli.UndoServer.Value;
+import zabra.client.CreateMode;
+import zabra.client.ZabraClient;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
+import zabra.protocol.Zxid;
+
+/**
+ * Runs the commands that an undo offers, and the options that the console prints. The browser tests
+ * run the console's own lines.
+ */
+@Tag("slow")
+final class PrintedUndoTest extends UndoFixture {
+    private static final List<Acl> ONLY_ANN = List.of(new Acl(Acl.ALL, new Id("auth", "")));
+
+    /** The zxid of the last create or delete of a child. */
+    private String lastChildChange(String path) throws InterruptedException {
+        return Zxid.toString(app.exists(path).await().orElseThrow().pzxid());
+    }
+
+    /** Sets data, and returns the options that name the moment before. */
+    private String spoil(String name) throws InterruptedException {
+        set(app, name, "bad");
+        long zxid = app.exists(root + name).await().orElseThrow().mzxid();
+        return "--overwrite --at before:" + Zxid.toString(zxid);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " it's $HOME; `a` *! ", "می\u200cخواهم", "\u202ea\u00a0b\\u200c"})
+    void eachOfferDoesWhatItsLabelSays(String name) throws Exception {
+        root += name;
+        create(app, "", "/a", "/b", "/c", "/queue");
+        String job = next("/queue");
+        Map<String, Value> withJob = server.tree(root);
+        ZabraClient consumer = server.connect();
+        delete(consumer, job);
+        Map<String, Value> before = server.tree(root);
+        delete(server.connect(), "/a");
+        delete(server.connect(), "/b", "/c", "/queue", "");
+
+        String choices = Run.of("undo", root, home + "/zoo.cfg", "--yes").err();
+        server.runOffered(choices, "1. Take back 1 delete by 1 session");
+        assertThat(names()).containsExactly("", "/a");
+        String offers = server.runOffered(choices, "1. Take back").out();
+        server.runOffered(offers, "To take back 4 more");
+        assertThat(server.tree(root)).isEqualTo(before);
+        String session = Zxid.toString(consumer.sessionId());
+        server.runOffered(offers.replace(",SESSION", "," + session), "If a listed session");
+        assertThat(server.tree(root)).isEqualTo(withJob);
+
+        delete(app, job, "/a");
+        server.runOffered(choices, "To bring back all");
+        assertThat(server.tree(root)).isEqualTo(before);
+    }
+
+    @Test
+    void theZxidOfTheRootsDeleteNamesTheWholeDeleteAndNoEarlierOne() throws Exception {
+        create(app, "", "/of-the-first-subtree");
+        deleteAll();
+        create(app, "", "/a", "/a/x", "/b");
+        Map<String, Value> before = server.tree(root);
+        loop(List.of("/a/x", "/a", "/b", ""));
+        String zxid = lastChildChange("/");
+        create(app, "", "/new");
+
+        undo(0, "--until " + zxid);
+        before.put(root + "/new", server.value(root + "/new"));
+        assertThat(server.tree(root)).isEqualTo(before);
+    }
+
+    @Test
+    void theZxidOfItsDeleteBringsBackAFinishedJobAlone() throws Exception {
+        create(app, "");
+        List<String> jobs = List.of(next(""), next(""), next(""));
+        delete(app, jobs.get(0), jobs.get(1));
+        String zxid = lastChildChange(root);
+        delete(app, jobs.get(2));
+
+        run(0, "undo @" + jobs.get(1) + " ~/zoo.cfg --yes --until " + zxid);
+        assertThat(names()).containsExactly("", jobs.get(1));
+    }
+
+    @Test
+    void onlyTheDataOrTheAclOfOneZnodeComesBack() throws Exception {
+        create(app, "", "/db", "/job");
+        set(app, "", "good");
+        String moment = spoil("");
+        set(app, "/db", "newer");
+        delete(app, "/job");
+        app.setAcl(root, ONLY_ANN, -1).await();
+        Map<String, Value> expected = server.tree(root);
+
+        undo(0, moment + " --only data");
+        expected.put(root, new Value("good", expected.get(root).acl(), false));
+        assertThat(server.tree(root)).isEqualTo(expected);
+
+        set(app, "", "newer");
+        undo(0, moment + " --only acl");
+        expected.put(root, new Value("newer", Acl.OPEN, false));
+        assertThat(server.tree(root)).isEqualTo(expected);
+
+        deleteAll();
+        undo(0, moment + " --only data");
+        assertThat(server.tree(root)).isEqualTo(Map.of(root, new Value("good", Acl.OPEN, false)));
+    }
+
+    @Test
+    void oldDataDoesNotComeBackUnderAWiderAcl() throws Exception {
+        app.create(root, new byte[] {'s'}, CreateMode.PERSISTENT, ONLY_ANN).await();
+        Value secret = server.value(root);
+        String moment = spoil("");
+        app.setAcl(root, Acl.OPEN, -1).await();
+
+        String refusal = undo(1, moment + " --only data").err();
+        assertThat(data("")).isEqualTo("bad");
+        undo(0, moment + refusal.replaceFirst("(?s).*( --only \\S+).*", "$1"));
+        assertThat(server.value(root)).isEqualTo(secret);
+    }
+}
