@@ -114,6 +114,49 @@ final class PrintedUndoTest extends UndoFixture {
         assertThat(server.tree(root)).isEqualTo(Map.of(root, new Value("good", Acl.OPEN, false)));
     }
 
+    private ZabraClient register(String... names) throws InterruptedException {
+        ZabraClient client = server.connect();
+        for (String name : names) {
+            client.create(root + name, null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+        }
+        return client;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void namesTheClientsThatMustRegisterAgain(boolean withMoment) throws Exception {
+        root += withMoment;
+        create(app, "", "/config");
+        ZabraClient early = register("/early-1", "/early-2");
+        ZabraClient ended = register("/ended");
+        ZabraClient returned = register("/returned");
+        ZabraClient released = register("/released");
+        String options = withMoment ? "--at " + lastChildChange(root) : "";
+        delete(released, "/released");
+        ZabraClient late = register("/late");
+        deleteAll();
+        ended.close();
+        create(returned, "");
+        returned.create(root + "/returned", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+
+        String line = "  session 0x%x from 127.0.0.1:\\d+ as digest:ann: " + root + "%s";
+        assertThat(undo(0, options).out().lines().dropWhile(each -> !each.contains("register")))
+                .satisfiesExactly(
+                        title -> assertThat(title).contains("Restart them"),
+                        one ->
+                                assertThat(one)
+                                        .matches(
+                                                line.formatted(
+                                                        early.sessionId(), "/early-1 and 1 more")),
+                        two -> assertThat(two).matches(line.formatted(late.sessionId(), "/late")),
+                        end -> assertThat(end).startsWith("Done."));
+        early.close();
+        assertThat(undo(0, (options + " --json").strip()).out())
+                .contains(
+                        "\"lostEphemerals\":[{\"session\":\"0x%x\",\"count\":1,"
+                                .formatted(late.sessionId()));
+    }
+
     @Test
     void oldDataDoesNotComeBackUnderAWiderAcl() throws Exception {
         app.create(root, new byte[] {'s'}, CreateMode.PERSISTENT, ONLY_ANN).await();

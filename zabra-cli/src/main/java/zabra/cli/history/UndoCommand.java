@@ -15,6 +15,8 @@ import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.connect.AdminClient;
 import zabra.tools.connect.Purpose;
+import zabra.tools.history.Clients;
+import zabra.tools.history.LostEphemerals;
 import zabra.tools.history.MissingLogException;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.Moment;
@@ -42,9 +44,9 @@ import zabra.tools.subtree.Undo;
                 + " subtree back. The zoo.cfg gives it the files, the server and the rights.",
             "",
             "It shows its plan and asks first. What other sessions have changed since stays, unless"
-                + " you give --overwrite or --delete. It never creates or changes an ephemeral. If"
-                + " it is interrupted, run it again. If a znode does not come back, it exits with"
-                + " 1."
+                + " you give --overwrite or --delete. It never creates or changes an ephemeral, but"
+                + " names the clients that have lost theirs. If it is interrupted, run it again. If"
+                + " a znode does not come back, it exits with 1."
         },
         footer = {
             "",
@@ -119,20 +121,48 @@ public final class UndoCommand extends Subcommand {
 
     private int putBack(SourceOptions source) throws IOException, InterruptedException {
         String servers = connection.describe();
-        PastTree<SortedTree> past = source.treeAt(at, report);
-        return merge(
-                servers,
-                client ->
-                        new Undo(
-                                        client,
-                                        connection.credentials(),
-                                        past,
-                                        subtree.path(),
-                                        merge.rules(),
-                                        report::progress)
-                                .only(only),
-                new JsonObject().put("moment", past.point().json()),
-                0);
+        try (Source files = source.open(report)) {
+            PastTree<SortedTree> past = source.treeAt(files, at, report);
+            return merge(
+                    servers,
+                    client ->
+                            new Undo(
+                                            client,
+                                            connection.credentials(),
+                                            past,
+                                            subtree.path(),
+                                            merge.rules(),
+                                            report::progress)
+                                    .only(only),
+                    new JsonObject().put("moment", past.point().json()),
+                    0,
+                    () -> ownersSince(past, files));
+        }
+    }
+
+    /** A backup may have the log of many days after the moment, so only a server's log is read. */
+    private OwnerList ownersSince(PastTree<SortedTree> past, Source files)
+            throws IOException, InterruptedException {
+        if (!only.isEmpty() || files.directory().isEmpty()) {
+            return OwnerList.NOBODY;
+        }
+        try (SortedChanges changes = new SortedChanges(subtree.path(), SourceOptions.room(files))) {
+            changes.load(files, past.point().zxid() + 1, report::progress)
+                    .ifPresent(this::warnOfMoreOwners);
+            return owners(new LostEphemerals(subtree.path(), past, changes, _ -> true), files);
+        }
+    }
+
+    private OwnerList owners(LostEphemerals lost, Source files)
+            throws IOException, InterruptedException {
+        return OwnerList.of(
+                lost.owners(files, report::progress),
+                new Clients(files, e -> report.warn(Failure.text(e))),
+                new Connections(connection));
+    }
+
+    private void warnOfMoreOwners(String reason) {
+        report.warn("the command may not name all clients that have lost ephemerals: " + reason);
     }
 
     private int takeBack(SourceOptions source) throws IOException, InterruptedException {
@@ -169,12 +199,36 @@ public final class UndoCommand extends Subcommand {
                                 report::progress);
                     },
                     found.json().put("moment", tree.point().json()),
-                    choice.isSession() ? 0 : found.text().account().staying());
+                    choice.isSession() ? 0 : found.text().account().staying(),
+                    () ->
+                            owners(
+                                    new LostEphemerals(
+                                            root, tree, changes, mistake.selection()::includes),
+                                    files));
+        }
+    }
+
+    private interface OwnerSearch {
+        OwnerList run() throws IOException, InterruptedException;
+    }
+
+    /** Comes after the writes, so that the search neither delays nor fails the undo. */
+    private void sayOwners(OwnerSearch search, JsonObject json) throws InterruptedException {
+        try {
+            OwnerList owners = search.run();
+            owners.say(merge.isVerbose(), report);
+            json.put("lostEphemerals", owners.json());
+        } catch (IOException e) {
+            warnOfMoreOwners(Failure.text(e));
         }
     }
 
     private int merge(
-            String servers, Connections.Work<PastMerge> work, JsonObject json, long staying)
+            String servers,
+            Connections.Work<PastMerge> work,
+            JsonObject json,
+            long staying,
+            OwnerSearch owners)
             throws IOException, InterruptedException {
         return new Connections(connection)
                 .run(client -> {
@@ -185,6 +239,7 @@ public final class UndoCommand extends Subcommand {
                     }
                     merge.sayRules(connection, client, json, report);
                     boolean applied = merge.apply(undo, plan, json, report);
+                    sayOwners(owners, json);
                     Leftovers leftovers = undo.leftovers();
                     json.put("notBack", leftovers.count());
                     if (leftovers.count() > 0) {
