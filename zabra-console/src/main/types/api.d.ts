@@ -161,8 +161,17 @@ type AccessReport = {
   wouldRefuse: AccessRefusals;
 };
 
-/** A part of the data from `offset` on, and the first of the ACL's `entries`. */
-type PastValue = { data: string | null; offset: number; bytes: number; acl: AclEntry[]; entries: number };
+/** A part of the data from `offset` on, which is unpacked if it is `gzip`, and the first of the ACL's `entries`. */
+type PastValue = {
+  data: string | null;
+  gzip: boolean;
+  offset: number;
+  /** Whether the data goes on after this part. */
+  more: boolean;
+  bytes: number;
+  acl: AclEntry[];
+  entries: number;
+};
 type PastChange = {
   zxid: string;
   time: number;
@@ -175,8 +184,16 @@ type PastChange = {
   /** Only for administrators. */
   who?: string;
 };
-/** The last piece has no `ticket`, and says when the server's files `begin`. */
-type HistoryPiece = { changes: PastChange[]; ticket: string | null; begin: number | null };
+/** The last piece has no `ticket`, and says when the server's files `begin`. The others say which time they have `reached`. */
+type HistoryPiece = {
+  changes: PastChange[];
+  server: number;
+  ticket: string | null;
+  reached: number | null;
+  begin: number | null;
+  /** When the access rules changed, if that ends the history. */
+  rulesChanged: number | null;
+};
 
 /** Each call with its request and its reply. */
 type Calls = {
@@ -190,7 +207,8 @@ type Calls = {
   export: [{ path: string }, ExportPiece];
   "export-next": [{ ticket: string }, ExportPiece];
   "export-end": [{ ticket: string }, object];
-  history: [{ path: string; ticket?: string }, HistoryPiece];
+  history: [{ path: string; search: string; ticket?: string }, HistoryPiece];
+  "history-end": [{ search: string }, object];
   acl: [{ path: string }, ZnodeAcl];
   get: [{ path: string }, Znode];
   create: [{ path: string; data: string | null; sequential: boolean; acl: AclEntry[] }, { path: string }];

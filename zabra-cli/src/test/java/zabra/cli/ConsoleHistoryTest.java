@@ -3,21 +3,25 @@ package zabra.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.client.ZabraClient;
 import zabra.fixtures.OwnPorts;
 import zabra.json.JsonReader;
 import zabra.server.ZabraServer;
@@ -212,7 +216,8 @@ class ConsoleHistoryTest {
         ann("set", "/a", "newer");
         awaitSnapshot();
         access("rehearse", "protect /a");
-        assertThat(history(anybody, "/a")).containsExactly("set new>newer");
+        assertThat(history(anybody, "/a"))
+                .containsExactly("set new>newer", "set old>new", "create >old");
 
         access("apply", "protect /a");
         awaitSnapshot();
@@ -258,12 +263,20 @@ class ConsoleHistoryTest {
         ann("create", "/app", "old");
         ann("create", "/closed", "secret");
         ann("delete", "/closed");
-        access("apply", "protect /closed");
+        ann("create", "/open", "old");
+        access(
+                "apply",
+                "protect /closed\n"
+                        + "protect /app\n"
+                        + "[all]\n"
+                        + "client world:anyone\n"
+                        + "subtree /app read write");
         Run.of("access", "confirm", config());
         ann("set", "/app", "new");
 
         assertThat(piece(anybody, "/closed", null).get("error")).isEqualTo("NOAUTH");
         assertThat(history(anybody, "/app")).containsExactly("set old>new");
+        assertThat(history(anybody, "/open")).containsExactly("create >old");
         assertThat(history(user("ops"), "/closed"))
                 .containsExactly("delete secret>", "create >secret");
     }
@@ -280,7 +293,28 @@ class ConsoleHistoryTest {
         ann("create", "-e", "/lock");
         assertThat(anybody.call("history", "{'path':'/lock'}"))
                 .contains("'kind':'delete','ephemeral':true")
-                .doesNotContain("--at");
+                .doesNotContain("undo");
+    }
+
+    @Test
+    void showsTheDifferenceOfLongGzippedValues() throws Exception {
+        String filler = "x".repeat(500_000);
+        try (ZabraClient client = ZabraClient.to("127.0.0.1:" + server.clientPort()).connect()) {
+            client.create("/a", gzip(filler + "old" + filler.repeat(20))).await();
+            client.set("/a", gzip(filler + "new" + filler), -1).await();
+            client.set("/a", Arrays.copyOf(gzip("cut"), 12), -1).await();
+        }
+        List<String> changes = history(anybody, "/a");
+        assertThat(changes.get(1)).contains("xoldx", "xnewx").hasSizeLessThan(9000);
+        assertThat(changes.get(0)).as("damaged gzip stays packed").contains("x>\u001f");
+    }
+
+    private static byte[] gzip(String text) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(text.getBytes(UTF_8));
+        }
+        return packed.toByteArray();
     }
 
     @Test

@@ -17,14 +17,16 @@ export class ApiError extends Error {
  * @template {keyof Calls} N
  * @param {N} name
  * @param {Calls[N][0]} request
+ * @param {{keepalive?: boolean}} options with `keepalive`, the call outlasts the page
  * @returns {Promise<Calls[N][1]>}
  */
-export async function call(name, request) {
+export async function call(name, request, { keepalive } = {}) {
   const token = currentToken();
   const response = await fetch(`api/${name}`, {
     method: "POST",
     headers: { "Content-Type": "application/json", "Zabra-Token": token },
     body: JSON.stringify(request),
+    keepalive,
     signal: AbortSignal.timeout(TIMEOUT_MILLIS),
   }).catch(() => {
     throw new ApiError("OFFLINE", "The server does not answer.");

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
@@ -54,6 +55,19 @@ public record TreeRules(String text, long changedMillis) {
                     && stored().trial().equals(other.stored().trial());
         } catch (IllegalArgumentException e) {
             return text.equals(other.text);
+        }
+    }
+
+    /** Whether the rules in force, or those that follow a trial, can refuse anybody this path. */
+    public boolean protects(String path) {
+        try {
+            StoredAccess stored = stored();
+            return Stream.concat(
+                            stored.confirmed().stream(),
+                            stored.trial().map(StoredAccess.Trial::rules).stream())
+                    .anyMatch(rules -> RuleText.parse(rules).protects(path));
+        } catch (IllegalArgumentException e) {
+            return true;
         }
     }
 

@@ -83,8 +83,10 @@ public final class Console implements AutoCloseable {
         pages.add("overview", Access.READ, (user, _) -> overview.overview(user));
         exports = new ExportApi(browser, members.ownId(), clock);
         addTreeCalls(new TreeApi(browser));
-        HistoryApi history = new HistoryApi(browser, config.get(), administrators, clock);
+        HistoryApi history =
+                new HistoryApi(browser, config.get(), members.ownId(), administrators, clock);
         pages.add("history", Access.READ, history::piece);
+        pages.add("history-end", Access.READ, (_, request) -> history.end(request));
         new LoadApi(dispatcher, status).addTo(pages);
         pages.add("access", Access.READ, new AccessApi(dispatcher)::overview);
         pages.add("set-limit", Access.WRITE, LimitsApi::setLimit);

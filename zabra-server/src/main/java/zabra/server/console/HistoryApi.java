@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -48,12 +52,19 @@ final class HistoryApi {
     private final UndoCommands commands;
     private final Predicate<UserSession> administrators;
     private final Clock clock;
+    private final long serverId;
     private final HistoryTickets tickets = new HistoryTickets();
     private final Semaphore turn = new Semaphore(1, true);
+
+    /**
+     * The random names of the searches that have a call now, and that their users have not left.
+     */
+    private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
     HistoryApi(
             TreeBrowser browser,
             ServerConfig config,
+            long serverId,
             Predicate<UserSession> administrators,
             Clock clock) {
         this.browser = browser;
@@ -61,9 +72,27 @@ final class HistoryApi {
         commands = UndoCommands.of(config);
         this.administrators = administrators;
         this.clock = clock;
+        this.serverId = serverId;
     }
 
     JsonObject piece(UserSession user, ApiRequest request) throws ApiException {
+        String name = request.has("search") ? request.text("search") : UUID.randomUUID().toString();
+        wanted.add(name);
+        try {
+            return piece(user, request, () -> !wanted.contains(name));
+        } finally {
+            wanted.remove(name);
+        }
+    }
+
+    /** Ends the present call of a search, so that the next search gets its turn. */
+    JsonObject end(ApiRequest request) throws ApiException {
+        wanted.remove(request.text("search"));
+        return new JsonObject();
+    }
+
+    private JsonObject piece(UserSession user, ApiRequest request, BooleanSupplier isLeft)
+            throws ApiException {
         String path = request.path();
         if (Node.isSystem(path)) {
             throw ApiException.invalid("/zookeeper belongs to the servers." + USE_COMMAND);
@@ -78,7 +107,7 @@ final class HistoryApi {
         }
         awaitTurn();
         try {
-            return search(question, end);
+            return search(question, end, new SearchPace(clock, isLeft));
         } catch (SearchPace.TooLong e) {
             throw new ApiException(
                     409, "TOO_LONG", "This search takes too long for the console." + USE_COMMAND);
@@ -110,14 +139,16 @@ final class HistoryApi {
                         + " another server. zabra log --history names the reason.");
     }
 
-    private JsonObject search(Question question, Position end) throws IOException, ApiException {
-        SearchPace pace = new SearchPace(clock);
+    private JsonObject search(Question question, Position end, SearchPace pace)
+            throws IOException, ApiException {
         StoredHistory files =
                 new StoredHistory(
                         FileSystemDisk.forReading(dirs.snapshotFiles()),
                         FileSystemDisk.forReading(dirs.logFiles()));
         List<DataFile> snapshots = files.snapshots();
         List<HistoryRow> rows = List.of();
+        Long reached = null;
+        Long rulesChanged = null;
         Optional<Position> older = Optional.of(end);
         do {
             Position until = older.orElseThrow();
@@ -128,10 +159,15 @@ final class HistoryApi {
             }
             HistoryPiece piece = read(files, snapshot.get(), until, question, pace);
             rows = piece.rows();
+            reached = piece.reachedMillis();
+            rulesChanged = piece.rulesChangedMillis();
             older = piece.older().filter(next -> newestBefore(snapshots, next).isPresent());
         } while (rows.isEmpty() && older.isPresent() && pace.elapsedMillis() < NEXT_PIECE_MILLIS);
         return new JsonObject()
                 .put("changes", json(question, rows, pace))
+                .put("server", serverId)
+                .put("reached", older.isPresent() ? reached : null)
+                .put("rulesChanged", older.isPresent() ? null : rulesChanged)
                 .put("ticket", older.map(next -> tickets.write(question, next)).orElse(null))
                 .put(
                         "begin",

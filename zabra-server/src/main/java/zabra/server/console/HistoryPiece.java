@@ -25,8 +25,8 @@ import zabra.tree.acl.Acls;
  *
  * <p>A user sees a value only if that user could read and write the znode then, and at all later
  * times at which it existed. So a history ends at the newest ACL that refuses the user or is
- * unknown. For a user to whom access rules apply, it also ends at the last change of the rules in
- * force. One thread, one use.
+ * unknown. For a user to whom access rules apply, it also ends at the last change of rules that
+ * protect the znode. One thread, one use.
  */
 final class HistoryPiece {
     static final int ROWS_MAX = 20;
@@ -60,6 +60,8 @@ final class HistoryPiece {
     private boolean ephemeral;
     private boolean hasOlderRows;
     private boolean ended;
+    private @Nullable Long firstMillis;
+    private @Nullable Long rulesChangedMillis;
 
     HistoryPiece(
             StoredHistory files, DataFile snapshot, Question question, Acls acls, SearchPace pace) {
@@ -75,6 +77,9 @@ final class HistoryPiece {
         try (LogCursor cursor = files.after(snapshot.zxid())) {
             while (cursor.next()) {
                 pace.step();
+                if (firstMillis == null) {
+                    firstMillis = cursor.timeMillis();
+                }
                 if (cursor.zxid() > end.zxid()) {
                     return true;
                 }
@@ -112,7 +117,9 @@ final class HistoryPiece {
         TreeRules before = creates ? TreeRules.NONE : knownRules();
         rules.apply(change);
         TreeRules after = change.kind() == Change.Kind.DELETE ? TreeRules.NONE : knownRules();
-        if (!knowsOld || !before.enforcesSameAs(after)) {
+        boolean protects = before.protects(question.path()) || after.protects(question.path());
+        if (!knowsOld || (protects && !before.enforcesSameAs(after))) {
+            rulesChangedMillis = change.txn().timeMillis();
             hideEarlierChanges();
         }
     }
@@ -143,7 +150,6 @@ final class HistoryPiece {
         if (!maySee) {
             return;
         }
-        int offset = showsOld ? HistoryRow.offsetOfDifference(oldData, value.data()) : 0;
         boolean deletes = change.kind() == Change.Kind.DELETE;
         keep(
                 new HistoryRow(
@@ -155,8 +161,10 @@ final class HistoryPiece {
                         ephemeral,
                         change.txn().sessionId() == 0
                                 || change.txn().txn().op() == OpCode.DELETE_CONTAINER,
-                        showsOld ? shown(oldData, offset, oldAcl) : null,
-                        deletes ? null : shown(value.data(), offset, value.acl())));
+                        showsOld ? shown(oldData, value.data(), oldAcl) : null,
+                        deletes
+                                ? null
+                                : shown(value.data(), showsOld ? oldData : null, value.acl())));
     }
 
     private void readSnapshot() throws IOException {
@@ -167,8 +175,8 @@ final class HistoryPiece {
                 });
     }
 
-    private HistoryRow.Value shown(@Nullable Slice data, int offset, @Nullable List<Acl> acl) {
-        return HistoryRow.Value.of(data, offset, acl == null ? List.of() : acl, acls);
+    private PastValue shown(@Nullable Slice data, @Nullable Slice other, @Nullable List<Acl> acl) {
+        return PastValue.of(data, other, acl == null ? List.of() : acl, acls);
     }
 
     private boolean maySee(@Nullable List<Acl> acl) {
@@ -197,6 +205,16 @@ final class HistoryPiece {
     /** The newest first. */
     List<HistoryRow> rows() {
         return List.copyOf(rows);
+    }
+
+    /** The time back to which the {@link #rows} are complete. */
+    @Nullable Long reachedMillis() {
+        return hasOlderRows ? Long.valueOf(rows.getLast().timeMillis()) : firstMillis;
+    }
+
+    /** The time of the last change of the rules that hides all before it; null without one. */
+    @Nullable Long rulesChangedMillis() {
+        return rulesChangedMillis;
     }
 
     /** Where the next older piece ends; empty if the user may see nothing older. */

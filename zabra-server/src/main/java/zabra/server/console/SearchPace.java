@@ -1,6 +1,7 @@
 package zabra.server.console;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import zabra.peer.port.Clock;
 
 /** Keeps one call of a search below half of a core, and ends that call in time. One thread. */
@@ -11,16 +12,21 @@ final class SearchPace {
     /** Less than another member waits for a call that it has forwarded. */
     private static final int CALL_MILLIS_MAX = 8000;
 
-    /** The call has taken too long. It is unchecked, because it passes a visitor of snapshots. */
+    /**
+     * The call has taken too long, or its user has left. It is unchecked, because it passes a
+     * visitor of snapshots.
+     */
     static final class TooLong extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
     private final Clock clock;
+    private final BooleanSupplier isLeft;
     private final long begun;
     private long resumed;
 
-    SearchPace(Clock clock) {
+    SearchPace(Clock clock, BooleanSupplier isLeft) {
+        this.isLeft = isLeft;
         this.clock = clock;
         begun = clock.monotonicMillis();
         resumed = begun;
@@ -33,7 +39,7 @@ final class SearchPace {
     /** Call it for each record. After some work, it pauses for as long as that work has taken. */
     void step() {
         long now = clock.monotonicMillis();
-        if (now - begun > CALL_MILLIS_MAX) {
+        if (now - begun > CALL_MILLIS_MAX || isLeft.getAsBoolean()) {
             throw new TooLong();
         }
         if (now - resumed >= WORK_MILLIS) {

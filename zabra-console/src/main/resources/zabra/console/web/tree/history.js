@@ -1,13 +1,13 @@
 // Shows the changes of a znode, the newest first, and the commands that take them back.
 
 import { h } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { call } from "../api.js";
+import { useCall } from "../api.js";
 import { dateTime, plural, size, visible, whole } from "../ui/format.js";
-import { badge, card, loading, notice } from "../ui/parts.js";
+import { badge, card, notice } from "../ui/parts.js";
 import { button, details, div, p, pre, span, summary } from "../ui/tags.js";
 import { aclTable } from "./acl.js";
 import { asText, fromBase64, toHex } from "./data.js";
+import { revisionOf, useSearch } from "./search.js";
 
 /** @type {Record<PastChange["kind"], [Tone, string]>} */
 const KINDS = {
@@ -24,50 +24,64 @@ const PROMISES = {
   delete: "Take back the whole delete: this znode, and the znodes below it that went with it:",
 };
 
-/** @param {{path: string, server: Server}} props */
-export function History({ path, server }) {
-  const [pieces, setPieces] = useState(/** @type {HistoryPiece[]} */ ([]));
-  const [busy, setBusy] = useState(true);
-  const [problem, setProblem] = useState("");
-  /** @param {string} [ticket] without one, the search begins again */
-  async function search(ticket) {
-    setBusy(true);
-    setProblem("");
-    try {
-      const piece = await call("history", { path, ticket });
-      setPieces((newer) => (ticket ? [...newer, piece] : [piece]));
-    } catch (error) {
-      setProblem(/** @type {Error} */ (error).message);
-    }
-    setBusy(false);
-  }
-  useEffect(() => void search(), []);
-  const changes = pieces.flatMap((piece) => piece.changes);
+const WATCH_MILLIS = 3000;
+
+/** @param {{path: string}} props */
+export function History({ path }) {
+  const { pieces, revision, running, waiting, problem, again, older, stop } = useSearch(path);
+  const rows = pieces.flatMap(({ changes, server }) => changes.map((change) => ({ change, server })));
   const last = pieces.at(-1);
+  const finished = Boolean(last && !last.ticket);
   return card(
     "History",
     [
-      last && plural(changes.length, "change"),
-      changes.length > 0 && !changes[0].who && "Only administrators see who made them",
-      button({ disabled: busy, onClick: () => search() }, "Search again"),
+      (finished || rows.length > 0) && span("", plural(rows.length, "change"), !finished && " so far"),
+      rows.length > 0 && !rows[0].change.who && span("", "Only administrators see who made them"),
+      button({ onClick: again }, "Search again"),
     ],
-    changes.map((change) => h(ChangeRow, { change, server })),
+    revision && h(StaleNotice, { path, revision }),
+    rows.map((row) => h(ChangeRow, row)),
     problem && notice("bad", problem),
-    busy ? loading() : last && ending(last, search),
+    last && finished
+      ? ending(last)
+      : (running || last) &&
+          div(
+            "note row",
+            span({ role: "status" }, progress(last, running, waiting)),
+            running ? button({ onClick: stop }, "Stop") : button({ onClick: older }, "Search older"),
+          ),
   );
 }
 
-/** @param {HistoryPiece} last @param {(ticket: string) => unknown} search */
-function ending({ ticket, begin }, search) {
-  if (ticket) return div("note", button({ onClick: () => search(ticket) }, "Search older"));
+/** @param {HistoryPiece | undefined} last @param {boolean} running @param {boolean} waiting */
+function progress(last, running, waiting) {
+  return [
+    last?.reached && `The search has reached ${dateTime(last.reached)}.`,
+    running && (waiting ? "Waiting for another search…" : "Searching…"),
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** @param {HistoryPiece} last */
+function ending({ begin, rulesChanged }) {
   return p(
     "note",
-    "This server has no older changes that you may see.",
+    rulesChanged
+      ? `The access rules for this znode changed at ${dateTime(rulesChanged)}. Only administrators see older changes.`
+      : "This server has no older changes that you may see.",
     begin !== null && ` Its files begin at ${dateTime(begin)}.`,
   );
 }
 
-/** @param {{change: PastChange, server: Server}} props */
+/** @param {{path: string, revision: string}} props `revision` is that of the znode before the search */
+function StaleNotice({ path, revision }) {
+  const { value, error } = useCall("acl", { path }, WATCH_MILLIS);
+  const now = revisionOf(value, error);
+  return now && now !== revision && notice("warn", "The znode has changed since this search. Search again.");
+}
+
+/** @param {{change: PastChange, server: number}} props */
 function ChangeRow({ change, server }) {
   const { kind, before, after, command } = change;
   return div(
@@ -85,13 +99,14 @@ function ChangeRow({ change, server }) {
       before && (kind === "acl" ? aclSide("Before", before) : dataSide("Before", before, after)),
       after && (kind === "acl" ? aclSide("After", after) : dataSide("After", after, before)),
     ),
+    kind === "set" && before && after && equalNote(before, after),
     command &&
       details(
         "",
         summary("", "Undo"),
         p("", PROMISES[kind]),
         pre("data command", command),
-        p("muted", `Run this on the machine of server ${server.id}, as the server's user. It shows a plan, and asks.`),
+        p("muted", `Run this on the machine of server ${server}, as the server's user. It shows a plan, and asks.`),
       ),
   );
 }
@@ -100,23 +115,41 @@ function ChangeRow({ change, server }) {
 const aclSide = (title, { acl, entries }) =>
   div("", p("muted", title, acl.length < entries && `, ${acl.length} of ${whole(entries)} entries`), aclTable(acl));
 
+/** @param {PastValue} before @param {PastValue} after */
+function equalNote(before, after) {
+  if (before.data !== after.data) return null;
+  return p(
+    "muted",
+    before.more || after.more
+      ? "These parts are equal. zabra log --history --json has the whole values."
+      : `The ${before.gzip || after.gzip ? "unpacked " : ""}data is the same as before.`,
+  );
+}
+
 /** @param {string} title @param {PastValue} value @param {PastValue | null} other */
 function dataSide(title, value, other) {
-  const length = fromBase64(value.data).length;
-  const part = length < value.bytes ? `, of which ${size(length)} from byte ${whole(value.offset)}` : "";
-  const text = shown(value);
+  const { data, gzip, offset, more, bytes } = value;
+  const part = more || offset > 0 ? `, of which ${size(fromBase64(data).length)} from byte ${whole(offset)}` : "";
+  const text = shown(value, other);
   return div(
     "",
-    p("muted", `${title}: ${value.data === null ? "null" : size(value.bytes)}${part}`),
-    text && pre({ class: "data", tabIndex: 0 }, other ? marked(text, shown(other)) : text),
+    p("muted", `${title}: ${data === null ? "null" : size(bytes)}${gzip ? " of gzip, unpacked" : ""}${part}`),
+    text && pre({ class: "data", tabIndex: 0 }, other ? marked(text, shown(other, value)) : text),
   );
 }
 
 /** @param {PastValue} value */
-function shown({ data, offset, bytes }) {
-  const part = fromBase64(data);
-  const text = asText(part, offset + part.length < bytes);
-  return text === null ? toHex(part) : visible(text.replaceAll("\r\n", "\n"));
+const textOf = ({ data, more }) => asText(fromBase64(data), more);
+
+/**
+ * Shows the CR of a line end only if a side also has line ends without one.
+ * @param {PastValue} value @param {PastValue | null} other
+ */
+function shown(value, other) {
+  const text = textOf(value);
+  if (text === null) return toHex(fromBase64(value.data));
+  const mixed = [text, other && textOf(other)].some((each) => /(?<!\r)\n/.test(each ?? ""));
+  return visible(mixed ? text : text.replaceAll("\r\n", "\n"));
 }
 
 /**

@@ -8,7 +8,7 @@ import { link } from "../route.js";
 import { useLogin } from "../token.js";
 import { openDialog } from "../ui/form.js";
 import { brief } from "../ui/format.js";
-import { loaded, staleNotice } from "../ui/parts.js";
+import { empty, loaded, staleNotice } from "../ui/parts.js";
 import { a, button, div, h1, span } from "../ui/tags.js";
 import { AclDialog, UnreadableAcl } from "./acl.js";
 import { ChildList } from "./children.js";
@@ -88,11 +88,19 @@ export function Tree({ server, user, query }) {
       div(
         "stack",
         showsHistory && !hasCode(result.error, "NOAUTH")
-          ? h(History, { key: `${login} ${changes} ${path}`, path, server })
-          : loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),
+          ? h(History, { key: `${login} ${changes} ${path}`, path })
+          : hasCode(result.error, "NONODE")
+            ? notFound(query)
+            : loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),
       ),
     ),
   ];
+}
+
+/** @param {ViewProps["query"]} query */
+function notFound(query) {
+  const history = a({ href: link("tree", { ...query, history: "1" }) }, "Its history");
+  return empty("Not found", ["The znode does not exist. ", history, " shows whether somebody has deleted it."], "leaf");
 }
 
 /** @param {string} path */
