@@ -80,7 +80,12 @@ type Stat = {
 };
 type TypedAclEntry = { identity: string; perms: number };
 type ZnodeAcl = { path: string; stat: Stat; acl: AclEntry[] };
-type Znode = ZnodeAcl & { data: string | null; descendants: number };
+type Znode = ZnodeAcl & {
+  data: string | null;
+  descendants: number;
+  /** The last transaction before the count of the descendants. */
+  zxid: string;
+};
 type ChildRow = { name: string; children?: number; bytes?: number; ephemeral?: boolean };
 type ExportPiece = { data: string; znodes: number; instant: boolean; ticket: string | null };
 type ChildPage = { rows: ChildRow[]; matches: number; before: number; complete: boolean; unreadable: number };
@@ -214,7 +219,10 @@ type Calls = {
   create: [{ path: string; data: string | null; sequential: boolean; acl: AclEntry[] }, { path: string }];
   set: [{ path: string; data: string | null; mzxid: string }, object];
   delete: [{ path: string; mzxid?: string }, object];
-  "delete-below": [{ path: string; mzxid: string; expected: number; continued?: true }, { deleted: number }];
+  "delete-subtree": [
+    { path: string; mzxid: string; counted: string; continued?: true },
+    { deleted: number; done: boolean },
+  ];
   "set-acl": [
     { path: string; acl: (AclEntry | TypedAclEntry)[]; czxid: string; aversion: number; confirmed: boolean },
     object,

@@ -63,7 +63,7 @@ class ConsoleAccessTest {
                     "create",
                     "set",
                     "set-acl",
-                    "delete-below",
+                    "delete-subtree",
                     "delete",
                     "disconnect",
                     "expire",
@@ -444,11 +444,17 @@ class ConsoleAccessTest {
                 "/a/kept",
                 "world:anyone:r");
         String mzxid = page.get("/a").replaceFirst(".*'mzxid':'(\\w+)'.*", "$1");
-        assertThat(page.call("delete-below", "{'path':'/a','expected':2,'mzxid':'" + mzxid + "'}"))
+        assertThat(
+                        page.call(
+                                "delete-subtree",
+                                "{'path':'/a','counted':'0xffff','mzxid':'" + mzxid + "'}"))
                 .contains("NOAUTH", "may not delete /a/kept/child");
-        assertThat(page.call("delete-below", "{'path':'/a/kept/child','expected':0,'mzxid':'0x0'}"))
+        assertThat(
+                        page.call(
+                                "delete-subtree",
+                                "{'path':'/a/kept/child','counted':'0xffff','mzxid':'0x0'}"))
                 .contains("NOAUTH");
-        assertThat(page.call("delete-below", "{'path':'/','expected':99,'mzxid':'0x0'}"))
+        assertThat(page.call("delete-subtree", "{'path':'/','counted':'0xffff','mzxid':'0x0'}"))
                 .contains("INVALID");
         assertThat(page.get("/a")).contains("'descendants':2");
     }

@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -223,6 +225,32 @@ class ConsoleHistoryTest {
         awaitSnapshot();
         assertThat(Run.of("access", "revert", config()).code()).isZero();
         assertThat(history(anybody, "/a")).isEmpty();
+    }
+
+    @Test
+    void aSearchEndsWhenItsUserLeaves() throws Exception {
+        ann("create", "/a", "1");
+        AtomicBoolean ended = new AtomicBoolean();
+        FutureTask<Void> leaving =
+                new FutureTask<>(() -> {
+                    while (!ended.get()) {
+                        anybody.call("history-end", "{'search':'left'}");
+                    }
+                    return null;
+                });
+        Thread.ofVirtual().start(leaving);
+        try {
+            // The end must arrive during a call.
+            do {
+                assertThat(Thread.interrupted()).as("timed out").isFalse();
+                assertThat(anybody.call("history", "{'path':'/a','search':'other'}"))
+                        .contains("'create'");
+            } while (anybody.call("history", "{'path':'/a','search':'left'}").contains("'create'"));
+        } finally {
+            ended.set(true);
+        }
+        leaving.get();
+        assertThat(history(anybody, "/a")).containsExactly("create >1");
     }
 
     @Test

@@ -59,6 +59,14 @@ record ApiRequest(Map<?, ?> fields) {
         return field(name, Integer.class);
     }
 
+    long zxid(String name) throws ApiException {
+        String text = text(name);
+        if (!text.matches("0x\\p{XDigit}{1,16}")) {
+            throw ApiException.invalid("The field " + name + " is no zxid.");
+        }
+        return Long.parseUnsignedLong(text.substring(2), 16);
+    }
+
     boolean flag(String name) throws ApiException {
         return field(name, Boolean.class);
     }

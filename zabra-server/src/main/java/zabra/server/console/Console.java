@@ -83,6 +83,7 @@ public final class Console implements AutoCloseable {
         pages.add("overview", Access.READ, (user, _) -> overview.overview(user));
         exports = new ExportApi(browser, members.ownId(), clock);
         addTreeCalls(new TreeApi(browser));
+        pages.add("delete-subtree", Access.WRITE, new SubtreeDelete(browser)::step);
         HistoryApi history =
                 new HistoryApi(browser, config.get(), members.ownId(), administrators, clock);
         pages.add("history", Access.READ, history::piece);
@@ -109,13 +110,12 @@ public final class Console implements AutoCloseable {
     private void addTreeCalls(TreeApi tree) {
         pages.add("children", Access.READ, tree::children);
         pages.add("download", Access.READ, TreeApi::download);
-        pages.add("get", Access.READ, TreeApi::get);
+        pages.add("get", Access.READ, tree::get);
         pages.add("acl", Access.READ, TreeApi::acl);
         pages.add("create", Access.WRITE, TreeApi::create);
         pages.add("set", Access.WRITE, TreeApi::set);
         pages.add("delete", Access.WRITE, TreeApi::delete);
         pages.add("set-acl", Access.WRITE, tree::setAcl);
-        pages.add("delete-below", Access.WRITE, tree::deleteBelow);
         pages.add("export", Access.READ, exports::begin);
         pages.add("export-next", Access.READ, exports::next);
         pages.add("export-end", Access.READ, exports::end);

@@ -3,13 +3,14 @@ package zabra.server.console;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import zabra.peer.load.Accounting;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.tree.ZnodeView;
 
 /**
- * Collects the paths for one multi of a recursive delete, children before their parent. Its work
+ * Collects the paths for one step of a recursive delete, children before their parent. Its work
  * does not grow with the subtree.
  */
 final class DeleteBatch {
@@ -37,16 +38,21 @@ final class DeleteBatch {
     }
 
     private final ChildSource children;
+    private final Predicate<String> isGone;
     private final List<String> paths = new ArrayList<>();
     private long characters;
 
-    DeleteBatch(ChildSource children) {
+    DeleteBatch(ChildSource children, Predicate<String> isGone) {
+        this.isGone = isGone;
         this.children = children;
     }
 
-    /** Empty if the znode has no children. */
-    List<String> below(String top) throws ApiException {
+    /** Ends with the top if the batch has the whole rest of the subtree. */
+    List<String> of(String top) throws ApiException {
         addBelow(top, 0);
+        if (!isFull(paths.size(), characters)) {
+            paths.add(top);
+        }
         return paths;
     }
 
@@ -61,13 +67,12 @@ final class DeleteBatch {
     private void addBelow(String parent, int depth) throws ApiException {
         checkDepth(parent, depth);
         FirstChildren first = new FirstChildren();
-        if (!children.visit(parent, first, () -> isFull(first.found.size(), first.characters))) {
+        if (!children.visit(parent, first, () -> isFull(first.found.size(), first.characters))
+                && !isGone.test(parent)) {
             throw new ApiException(
                     403,
                     "NOAUTH",
-                    "You may not list "
-                            + Printable.line(Accounting.cut(parent))
-                            + ", or it has just been deleted.");
+                    "You may not list " + Printable.line(Accounting.cut(parent)) + ".");
         }
         for (Child child : first.found) {
             String path = Paths.child(parent, child.name());

@@ -17,11 +17,16 @@ import zabra.tree.acl.Acls;
 
 /**
  * Finds out whether a user may list and delete each znode of a subtree, by the ACLs and the access
- * rules. It holds the tree lock for one slice of children at a time, and keeps one slice for each
- * level.
+ * rules, and has confirmed its delete. It holds the tree lock for one slice of children at a time,
+ * and keeps one slice for each level.
  */
 record DeleteCheck(
-        DataTree tree, TreeLock lock, Acls acls, ClientAccess rules, List<Id> identities) {
+        DataTree tree,
+        TreeLock lock,
+        Acls acls,
+        ClientAccess rules,
+        List<Id> identities,
+        ConfirmedZnodes confirmed) {
 
     private record Child(String name, boolean isParent) {}
 
@@ -47,6 +52,7 @@ record DeleteCheck(
             for (Child child : slice.children) {
                 String path = Paths.child(parent, child.name);
                 checkDelete(path, deletes);
+                confirmed.check(path);
                 if (child.isParent) {
                     below(path, depth + 1);
                 }

@@ -7,14 +7,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import zabra.json.JsonObject;
 import zabra.peer.access.TypedIdentity;
-import zabra.peer.load.Accounting;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
-import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
-import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.protocol.Stat;
 import zabra.protocol.Zxid;
@@ -52,7 +49,7 @@ final class TreeApi {
                 : browser.list(path, filter, request.text("after"), user.identities());
     }
 
-    static JsonObject get(UserSession user, ApiRequest request) throws ApiException {
+    JsonObject get(UserSession user, ApiRequest request) throws ApiException {
         String path = request.path();
         JuteReader reply =
                 user.request(OpCode.GET_DATA, out -> out.writeString(path).writeBoolean(false));
@@ -62,6 +59,7 @@ final class TreeApi {
                 .put("path", path)
                 .put("data", piece(data, 0))
                 .put("stat", json(Stat.read(reply)))
+                .put("zxid", Zxid.toString(browser.zxid()))
                 .put("descendants", descendants(user, path))
                 .put("acl", json(acl));
     }
@@ -220,66 +218,10 @@ final class TreeApi {
     }
 
     /**
-     * Deletes the next descendants in one multi. The page repeats the call, and says how many the
-     * user still expects. The first call checks the whole subtree, so that a delete that cannot
-     * finish does not begin.
-     */
-    JsonObject deleteBelow(UserSession user, ApiRequest request) throws ApiException {
-        String path = request.path();
-        if (path.equals(Paths.ROOT) || Paths.isIn(path, "/zookeeper")) {
-            throw ApiException.invalid(
-                    "The console does not delete the root, or subtrees of /zookeeper.");
-        }
-        if (!request.has("continued")) {
-            browser.checkDelete(path, user.identities());
-        }
-        List<String> batch = browser.nextToDelete(path, user.identities());
-        // After the listing, so that both checks cover it.
-        checkUnchanged(stat(user, path).mzxid(), request.text("mzxid"));
-        if (Math.max(batch.size(), descendants(user, path)) > request.number("expected")) {
-            throw new ApiException(
-                    409, "GROWN", "Another client has added znodes. Check the new count.");
-        }
-        if (!batch.isEmpty()) {
-            deleteAll(user, batch);
-        }
-        return new JsonObject().put("deleted", batch.size());
-    }
-
-    private static void deleteAll(UserSession user, List<String> paths) throws ApiException {
-        JuteReader results =
-                user.request(
-                        OpCode.MULTI,
-                        out -> {
-                            for (String path : paths) {
-                                new MultiHeader(OpCode.DELETE.code(), false, -1).write(out);
-                                out.writeString(path).writeInt(-1);
-                            }
-                            MultiHeader.END.write(out);
-                        });
-        for (String path : paths) {
-            ErrorCode error =
-                    MultiHeader.read(results).type() == OpCode.ERROR.code()
-                            ? ErrorCode.of(results.readInt())
-                            : ErrorCode.OK;
-            if (error != ErrorCode.OK) {
-                throw new ApiException(
-                        409,
-                        error.name(),
-                        "The delete stopped at "
-                                + Printable.line(Accounting.cut(path))
-                                + ". "
-                                + ApiException.of(error).getMessage());
-            }
-        }
-    }
-
-    /**
      * The page sends the mzxid that it showed, because a znode that was deleted and created again
      * can have the same version.
      */
-    private static int versionIfUnchanged(UserSession user, String path, String mzxid)
-            throws ApiException {
+    static int versionIfUnchanged(UserSession user, String path, String mzxid) throws ApiException {
         Stat now = stat(user, path);
         checkUnchanged(now.mzxid(), mzxid);
         return now.version();

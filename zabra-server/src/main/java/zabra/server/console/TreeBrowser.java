@@ -99,14 +99,26 @@ public final class TreeBrowser {
                 .put("rows", rows);
     }
 
-    /** The next znodes to delete below a path: see {@link DeleteBatch}. */
-    synchronized List<String> nextToDelete(String path, List<Id> identities) throws ApiException {
-        return new DeleteBatch(childrenFor(identities)).below(path);
+    /** The next znodes to delete at or below a path: see {@link DeleteBatch}. */
+    synchronized List<String> nextToDelete(
+            String path, List<Id> identities, ConfirmedZnodes confirmed) throws ApiException {
+        return new DeleteBatch(childrenFor(identities), confirmed::isGone).of(path);
     }
 
     /** Fails unless the user can delete this znode and its whole subtree here. */
-    synchronized void checkDelete(String path, List<Id> identities) throws ApiException {
-        new DeleteCheck(tree, lock, acls, access.of(identities), identities).subtree(path);
+    synchronized void checkDelete(String path, List<Id> identities, ConfirmedZnodes confirmed)
+            throws ApiException {
+        new DeleteCheck(tree, lock, acls, access.of(identities), identities, confirmed)
+                .subtree(path);
+    }
+
+    /** The last transaction in the tree. */
+    long zxid() {
+        return lock.read(tree::lastZxid);
+    }
+
+    ConfirmedZnodes confirmedAt(long zxid) {
+        return new ConfirmedZnodes(tree, lock, zxid);
     }
 
     /** The lengths that the hash of a digest identity can have on this server. */

@@ -131,19 +131,39 @@ class TreeBrowserTest {
     void aDeleteIsRefusedForAnObstacleBehindItsFirstStep(int lacking, String message)
             throws ApiException {
         fill(3_000, "");
-        browser.checkDelete("/p", List.of());
+        browser.checkDelete("/p", List.of(), browser.confirmedAt(browser.zxid()));
         create("/p/z", List.of(new Acl(Acl.ALL & ~lacking, Id.ANYONE)));
         create("/p/z/child", Acl.OPEN);
-        assertThatThrownBy(() -> browser.checkDelete("/p", List.of()))
+        assertThatThrownBy(() ->
+                        browser.checkDelete("/p", List.of(), browser.confirmedAt(browser.zxid())))
                 .hasMessageContaining(message);
-        browser.checkDelete("/p", List.of(Acls.SUPER));
+        browser.checkDelete("/p", List.of(Acls.SUPER), browser.confirmedAt(browser.zxid()));
+    }
+
+    @Test
+    void aDeleteTakesNewLocksButNoOtherNewZnodes() throws ApiException {
+        fill(1, "");
+        ConfirmedZnodes confirmed = browser.confirmedAt(browser.zxid());
+        apply(new Txn.CreateSession(1000));
+        create("/p/locks", Acl.OPEN);
+        apply(new Txn.Create(OpCode.CREATE, "/p/locks/a", null, Acl.OPEN, true, -1));
+        browser.checkDelete("/p", List.of(), confirmed);
+        assertThat(browser.nextToDelete("/p", List.of(), confirmed))
+                .containsExactlyInAnyOrder("/p/0", "/p/locks/a", "/p/locks", "/p")
+                .endsWith("/p");
+
+        apply(new Txn.Create(OpCode.CREATE, "/p/new", Slice.of(new byte[1]), Acl.OPEN, false, -1));
+        apply(new Txn.Create(OpCode.CREATE, "/p/new/a", null, Acl.OPEN, true, -1));
+        assertThatThrownBy(() -> browser.checkDelete("/p", List.of(), confirmed))
+                .hasMessageContaining("has added znodes");
     }
 
     @Test
     void aDeleteIsRefusedByTheAccessRules() {
         fill(3_000, "");
         enforce("protect /p/2999\n[a]\nclient world:anyone\nsubtree /p read");
-        assertThatThrownBy(() -> browser.checkDelete("/p", List.of()))
+        assertThatThrownBy(() ->
+                        browser.checkDelete("/p", List.of(), browser.confirmedAt(browser.zxid())))
                 .hasMessageContaining("may not delete /p/2999");
     }
 

@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { call } from "../api.js";
+import { call, hasCode } from "../api.js";
 import { link } from "../route.js";
 import { checkbox, Dialog, useCancelled } from "../ui/form.js";
 import { brief, plural, size } from "../ui/format.js";
@@ -8,32 +8,47 @@ import { notice } from "../ui/parts.js";
 import { p } from "../ui/tags.js";
 import { parentPath } from "./paths.js";
 
+const LOCK_MILLIS = 200;
+
+/** A delete gives up after this many steps in a row that have found only new locks. */
+const IDLE_STEPS_MAX = 100;
+
 /**
- * Deletes a znode and its subtree, but never more znodes than the user has confirmed.
+ * Deletes a znode and its subtree. Of the znodes that are newer than the confirmed count, it takes only locks.
  * @param {import("./dialogs.js").ChangeProps} props
  */
 export function DeleteDialog({ znode, close, done }) {
   const { path } = znode;
   const [stat, setStat] = useState(znode.stat);
   const [below, setBelow] = useState(znode.descendants);
+  const [counted, setCounted] = useState(znode.zxid);
   const [deleted, setDeleted] = useState(0);
   const [sure, setSure] = useState(false);
   const cancelled = useCancelled();
-  async function deleteAll() {
-    for (let expected = below; expected > 0 && !cancelled.current; ) {
-      const step = await call("delete-below", {
-        path,
-        mzxid: stat.mzxid,
-        expected,
-        continued: expected < below || undefined,
-      });
-      expected = step.deleted && expected - step.deleted;
-      setBelow(expected);
-      setDeleted((count) => count + step.deleted);
+  /** @param {true | undefined} continued */
+  const step = (continued) => call("delete-subtree", { path, mzxid: stat.mzxid, counted, continued });
+  /** @param {unknown} error of a step after the first */
+  async function recover(error) {
+    // The servers delete an empty container.
+    if (hasCode(error, "NONODE")) return { deleted: 0, done: true };
+    if (!hasCode(error, "GROWN")) throw error;
+    // The new parent of a lock looks like any new znode, until it has the lock.
+    await new Promise((resume) => setTimeout(resume, LOCK_MILLIS));
+    return cancelled.current ? { deleted: 0, done: false } : step(true);
+  }
+  async function deleteSubtree() {
+    for (let last = await step(undefined), idle = 0; !last.done; last = await step(true).catch(recover)) {
+      const count = last.deleted;
+      setBelow((left) => Math.max(1, left - count));
+      setDeleted((sum) => sum + count);
+      idle = count > 0 ? 0 : idle + 1;
+      if (cancelled.current) return;
+      if (idle > IDLE_STEPS_MAX) throw new Error("Other clients keep taking new locks here. Stop these clients first.");
     }
-    if (cancelled.current) return;
-    await call("delete", { path, mzxid: stat.mzxid });
-    location.assign(link("tree", { path: parentPath(path) }));
+  }
+  async function deleteAll() {
+    await (below > 0 ? deleteSubtree() : call("delete", { path, mzxid: stat.mzxid }));
+    if (!cancelled.current) location.assign(link("tree", { path: parentPath(path) }));
   }
   async function submit() {
     if (below > 0 && !sure) throw new Error("Tick the box to delete the whole subtree.");
@@ -46,6 +61,7 @@ export function DeleteDialog({ znode, close, done }) {
         (now) => {
           setStat(now.stat);
           setBelow(now.descendants);
+          setCounted(now.zxid);
         },
         () => {},
       );
