@@ -6,43 +6,17 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer, request } from "node:http";
-import { dirname } from "node:path";
-import { after, afterEach, beforeEach, test } from "node:test";
-import { promisify } from "node:util";
+import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { connect } from "./client.js";
+import { connect, NO_NODE } from "./client.js";
 import { startBrowser, startEnsemble, ZABRA, zabra } from "./ensemble.js";
+import { openPage } from "./page.js";
 
 const [{ follower, other, leader, stop }, browser] = await Promise.all([startEnsemble(), startBrowser()]);
 const client = await connect(follower.port);
-const page = await (await browser.newContext()).newPage();
-const NO_NODE = /error -101/;
+const { page, errors, open, see, click, follow, input, seeDialog, submit } = await openPage(browser, follower.url);
 
-/** @type {string[]} */
-let errors = [];
-page.on("pageerror", (error) => errors.push(String(error.stack)));
-page.on("console", (message) => /Content Security|Trusted/.test(message.text()) && errors.push(message.text()));
-beforeEach(() => {
-  errors = [];
-});
-afterEach(() => assert.deepEqual(errors, []));
 after(() => Promise.all([browser.close(), stop()]));
-
-/** @param {string} route */
-const open = (route) => page.goto(`${follower.url}#/${route}`);
-/** @param {string | RegExp} text @param {string} [card] */
-const see = (text, card) =>
-  (card ? page.getByRole("region", { name: card, exact: true }) : page).getByText(text).first().waitFor();
-/** @param {string} name */
-const click = (name) => page.getByRole("button", { name, exact: true }).last().click();
-/** @param {string} name */
-const follow = (name) => page.getByRole("link", { name }).first().click();
-/** @param {string} name */
-const input = (name) => page.getByRole("dialog").getByRole("textbox", { name, exact: true });
-/** @param {string | RegExp} name */
-const seeDialog = (name) => page.getByRole("dialog", { name }).waitFor();
-/** @param {string} name */
-const submit = (name) => click(name).then(() => page.locator("dialog").waitFor({ state: "detached" }));
 
 test("loads at most 200 KB compressed, all from its own server", async () => {
   /** @type {import("playwright-core").Response[]} */
@@ -120,40 +94,6 @@ test("creates, edits and deletes a znode", async () => {
   await click("Delete");
   await submit("Delete");
   await assert.rejects(client.get("/city"), NO_NODE);
-});
-
-test("shows the history of a deleted znode, and its command brings the value back through a shell", async () => {
-  const path = "/it's $HOME; <b>";
-  await client.create(path, "first");
-  for (let count = 1; count <= 20; count++) await client.set(path, `<i>value ${count}`);
-  await client.delete(path);
-  await open("tree");
-  await page.locator("#search").fill(path);
-  await page.keyboard.press("Enter");
-  await see("Not found");
-  await click("History");
-  await see("Deleted", "History");
-  await see("<i>value 20", "History");
-  assert.equal(await page.locator(".change").count(), 20);
-  await click("Search older");
-  await see("Created", "History");
-  await see("no older changes", "History");
-  assert.equal(await page.locator(".change").count(), 22);
-
-  /** @param {number} index of the change */
-  async function undo(index) {
-    const change = page.locator(".change").nth(index);
-    await change.getByText("Undo", { exact: true }).click();
-    const command = await change.locator(".command").last().innerText();
-    const env = { ...process.env, PATH: `${dirname(ZABRA)}:${process.env.PATH}` };
-    await promisify(execFile)("sh", ["-c", `${command} --yes`], { cwd: dirname(follower.config), env });
-    return String(await client.get(path));
-  }
-  assert.equal(await undo(0), "<i>value 20");
-  assert.equal(await undo(20), "first");
-  await click("Close history");
-  await see("first", "Data");
-  await client.delete(path);
 });
 
 test("a save keeps null, line ends and bytes, also after a switch between text and hex", async () => {
@@ -435,7 +375,7 @@ test("markup in names and data stays text", async () => {
     page.evaluate(() => document.body.insertAdjacentHTML("beforeend", "<b>")),
     /TrustedHTML/,
   );
-  errors = [];
+  errors.length = 0;
 });
 
 test("a foreign page can neither call nor frame the console", async (context) => {

@@ -6,7 +6,22 @@ import { createConnection } from "node:net";
 
 /** @typedef {number | boolean | string | Buffer} Field */
 
-const OP = { create: 1, delete: 2, getData: 4, setData: 5, setAcl: 7, ping: 11, auth: 100, close: -11 };
+export const NO_NODE = /error -101/;
+
+const OP = {
+  create: 1,
+  delete: 2,
+  getData: 4,
+  setData: 5,
+  getAcl: 6,
+  setAcl: 7,
+  children: 8,
+  sync: 9,
+  ping: 11,
+  container: 19,
+  auth: 100,
+  close: -11,
+};
 
 /** @param {Field} field @returns {Buffer} */
 function encode(field) {
@@ -58,18 +73,46 @@ export async function connect(port, login) {
   const opened = await exchange(0, 0, 40_000, 0, 0, Buffer.alloc(16), false);
   if (login) await request(OP.auth, 0, "digest", login);
   setInterval(() => socket.writable && exchange(OP.ping), 10_000).unref();
+  /** @param {string} path @returns {Promise<string[]>} */
+  async function children(path) {
+    const reply = await request(OP.children, path, false);
+    let end = 4;
+    return Array.from({ length: reply.readInt32BE() }, () => {
+      const start = end + 4;
+      end = start + reply.readInt32BE(end);
+      return reply.toString("utf8", start, end);
+    });
+  }
+  /** @param {string} path @returns {Promise<string[]>} a line for each znode, with its data and its first permissions */
+  async function tree(path) {
+    const [data, acl, names] = await Promise.all([
+      request(OP.getData, path, false),
+      request(OP.getAcl, path),
+      children(path),
+    ]);
+    const below = await Promise.all(names.sort().map((name) => tree(`${path}/${name}`)));
+    return [`${path}=${data.subarray(4, 4 + data.readInt32BE())} ${acl.readInt32BE(4)}`, ...below.flat()];
+  }
   return {
+    /** @param {string} path */
+    tree: (path) => request(OP.sync, path).then(() => tree(path)),
     session: `0x${opened.readBigUInt64BE(8).toString(16)}`,
     closed,
-    /** @param {string} path @param {string | Buffer | null} data @param {{ephemeral?: boolean, only?: string}} options */
-    create: (path, data = "", { ephemeral, only } = {}) =>
-      request(OP.create, path, data ?? -1, ...acl(only), ephemeral ? 1 : 0),
+    /** @param {string} path @param {string | Buffer | null} data @param {{ephemeral?: boolean, container?: boolean, only?: string}} options */
+    create: (path, data = "", { ephemeral, container, only } = {}) =>
+      request(
+        container ? OP.container : OP.create,
+        path,
+        data ?? -1,
+        ...acl(only),
+        container ? 4 : Number(ephemeral ?? 0),
+      ),
     /** @param {string} path */
     get: (path, watch = false) =>
       request(OP.getData, path, watch).then((reply) =>
         reply.readInt32BE() < 0 ? null : reply.subarray(4, 4 + reply.readInt32BE()),
       ),
-    /** @param {string} path @param {string} data */
+    /** @param {string} path @param {string | Buffer} data */
     set: (path, data) => request(OP.setData, path, data, -1),
     /** @param {string} path @param {number} perms of everybody */
     allow: (path, perms) => request(OP.setAcl, path, 1, perms, "world", "anyone", -1),

@@ -7,9 +7,13 @@ import { chromium } from "playwright-core";
 
 export const ZABRA = process.env.ZABRA ?? fileURLToPath(new URL("../../../../bin/zabra", import.meta.url));
 
-/** Starts three servers on free ports. A killed one stays down. */
-export async function startEnsemble() {
-  const dev = spawn(ZABRA, ["dev", "--port", "0", "--no-restart"], { stdio: ["ignore", "pipe", "inherit"] });
+/**
+ * Starts three servers on free ports. A killed one stays down.
+ * @param {string} flags for their JVMs
+ */
+export async function startEnsemble(flags = "") {
+  const env = { ...process.env, SERVER_JVMFLAGS: `${process.env.SERVER_JVMFLAGS ?? ""} ${flags}` };
+  const dev = spawn(ZABRA, ["dev", "--port", "0", "--no-restart"], { env, stdio: ["ignore", "pipe", "inherit"] });
   const exited = once(dev, "exit");
   process.on("exit", () => dev.kill());
   let banner = "";
