@@ -198,6 +198,8 @@ type HistoryPiece = {
   begin: number | null;
   /** When the access rules changed, if that ends the history. */
   rulesChanged: number | null;
+  /** When the log ends before a gap that is newer than the changes. */
+  gap: number | null;
 };
 
 /** Each call with its request and its reply. */

@@ -22,11 +22,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.ZabraClient;
 import zabra.fixtures.OwnPorts;
 import zabra.json.JsonReader;
 import zabra.server.ZabraServer;
+import zabra.storage.Disk;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.OlderSeries;
+import zabra.storage.Snapshots;
+import zabra.tools.history.Moment;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Source;
+import zabra.tree.DataTree;
 
 /** The console's history of a znode, and what it hides from whom. */
 @Tag("slow")
@@ -134,6 +143,55 @@ class ConsoleHistoryTest {
         while (snapshots().size() < before + 2) {
             ann("create", "-s", "/noise");
         }
+    }
+
+    private DataTree loggedTree() throws IOException {
+        try (Source files = Source.open(directory.resolve("data").toString(), null, directory)) {
+            return files.treeAt(Moment.END, new Replay(false, _ -> {}, _ -> {})).tree();
+        }
+    }
+
+    /** Leaves the files of a server that has missed these writes, and has received a state. */
+    private void miss(Executable writes) throws Throwable {
+        OlderSeries.End end = new OlderSeries.End(loggedTree().lastZxid(), false);
+        writes.execute();
+        stop();
+        DataTree tree = loggedTree();
+        Disk disk = new FileSystemDisk(directory.resolve("data/version-2"), false);
+        new Snapshots(disk, disk, Snapshots.Compression.NONE)
+                .install(tree, tree.image(), true, end, _ -> {});
+        start();
+    }
+
+    @Test
+    void goesOnAcrossAGapAndNamesIt() throws Throwable {
+        ann("create", "/a", "0");
+        ann("create", "/gone", "old");
+        ann("delete", "/gone");
+        miss(() -> ann("set", "/a", "1"));
+        miss(() -> ann("set", "/a", "2"));
+        ann("set", "/a", "3");
+
+        assertThat(history(anybody, "/a")).containsExactly("set 2>3", "create >0");
+        assertThat(history(anybody, "/gone")).containsExactly("delete old>", "create >old");
+        assertThat(piece(anybody, "/gone", null).get("gap")).isNotNull();
+    }
+
+    @Test
+    void endsAtAGapThatMayHideAnAclOrAChangeOfTheRules() throws Throwable {
+        ann("create", "/a", "secret");
+        access("apply", "protect /ruled");
+        assertThat(Run.of("create", "/ruled", "secret", "--local", config()).code()).isZero();
+        miss(() -> {
+            ann("setAcl", "/a", ONLY_ANN);
+            ann("set", "/a", "public");
+            ann("setAcl", "/a", OPEN);
+            assertThat(Run.of("access", "revert", config()).code()).isZero();
+        });
+
+        assertThat(history(anybody, "/a")).isEmpty();
+        assertThat(history(anybody, "/ruled")).isEmpty();
+        assertThat(history(user("root"), "/a")).containsExactly("create >secret");
     }
 
     @Test

@@ -143,12 +143,14 @@ final class HistoryApi {
             throws IOException, ApiException {
         StoredHistory files =
                 new StoredHistory(
-                        FileSystemDisk.forReading(dirs.snapshotFiles()),
-                        FileSystemDisk.forReading(dirs.logFiles()));
+                                FileSystemDisk.forReading(dirs.snapshotFiles()),
+                                FileSystemDisk.forReading(dirs.logFiles()))
+                        .withOlderSeries();
         List<DataFile> snapshots = files.snapshots();
         List<HistoryRow> rows = List.of();
         Long reached = null;
         Long rulesChanged = null;
+        Long gap = null;
         Optional<Position> older = Optional.of(end);
         do {
             Position until = older.orElseThrow();
@@ -161,11 +163,16 @@ final class HistoryApi {
             rows = piece.rows();
             reached = piece.reachedMillis();
             rulesChanged = piece.rulesChangedMillis();
+            gap = piece.gapMillis();
             older = piece.older().filter(next -> newestBefore(snapshots, next).isPresent());
-        } while (rows.isEmpty() && older.isPresent() && pace.elapsedMillis() < NEXT_PIECE_MILLIS);
+        } while (rows.isEmpty()
+                && gap == null
+                && older.isPresent()
+                && pace.elapsedMillis() < NEXT_PIECE_MILLIS);
         return new JsonObject()
                 .put("changes", json(question, rows, pace))
                 .put("server", serverId)
+                .put("gap", gap)
                 .put("reached", older.isPresent() ? reached : null)
                 .put("rulesChanged", older.isPresent() ? null : rulesChanged)
                 .put("ticket", older.map(next -> tickets.write(question, next)).orElse(null))

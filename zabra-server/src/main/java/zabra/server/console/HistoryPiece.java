@@ -16,6 +16,7 @@ import zabra.protocol.txn.Txn;
 import zabra.server.data.history.Change;
 import zabra.server.data.history.KnownValue;
 import zabra.storage.LogCursor;
+import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.storage.StoredHistory.DataFile;
 import zabra.tree.acl.Acls;
@@ -26,7 +27,8 @@ import zabra.tree.acl.Acls;
  * <p>A user sees a value only if that user could read and write the znode then, and at all later
  * times at which it existed. So a history ends at the newest ACL that refuses the user or is
  * unknown. For a user to whom access rules apply, it also ends at the last change of rules that
- * protect the znode. One thread, one use.
+ * protect the znode. A gap in the log ends the history if it may hide such a change. One thread,
+ * one use.
  */
 final class HistoryPiece {
     static final int ROWS_MAX = 20;
@@ -57,10 +59,18 @@ final class HistoryPiece {
     private boolean hasStart;
 
     private boolean hasSearchedRules;
+    private boolean hasDeletedRules;
     private boolean ephemeral;
+
+    /** How often the ACL of the znode has changed; -1 while the znode does not exist. */
+    private int aversion = -1;
+
+    private @Nullable Long gapMillis;
     private boolean hasOlderRows;
     private boolean ended;
+    private long lastZxid;
     private @Nullable Long firstMillis;
+    private @Nullable Long lastMillis;
     private @Nullable Long rulesChangedMillis;
 
     HistoryPiece(
@@ -70,13 +80,72 @@ final class HistoryPiece {
         this.question = question;
         this.acls = acls;
         this.pace = pace;
+        lastZxid = snapshot.zxid();
     }
 
     /** Returns false if the log ends before the position. Nobody may see the rows then. */
     boolean search(Position end) throws IOException {
+        boolean mayHaveGap = files.isReceived(end.zxid());
+        try {
+            if (searchLog(end)) {
+                return true;
+            }
+        } catch (StorageException e) {
+            if (!mayHaveGap || e.kind() != StorageException.Kind.MISSING) {
+                throw e;
+            }
+        }
+        if (mayHaveGap) {
+            crossGap(
+                    files.snapshots().stream()
+                            .filter(each -> each.zxid() == end.zxid())
+                            .findFirst()
+                            .orElseThrow(
+                                    () -> new StorageException("a purge has deleted the state")));
+        }
+        return mayHaveGap;
+    }
+
+    /** Compares the end of the log with the state that the server has received after it. */
+    private void crossGap(DataFile state) throws IOException {
+        gapMillis =
+                lastMillis == null
+                        ? files.snapshotDisk().modifiedMillis(snapshot.name())
+                        : lastMillis;
+        if (!hasStart) {
+            readSnapshot();
+        }
+        Optional<SnapshotZnode> later =
+                SnapshotZnode.find(files.snapshotDisk(), state, question.path(), pace);
+        boolean sameAcl =
+                later.map(znode ->
+                                znode.czxid() > lastZxid
+                                        ? aversion < 0
+                                                && znode.aversion() == 0
+                                                && maySee(znode.acl())
+                                        : znode.aversion() == aversion)
+                        .orElse(aversion < 0);
+        if (!sameAcl && !maySee(NOBODY)) {
+            hideEarlierChanges();
+        }
+        if (!question.administrator()) {
+            readRules();
+            Optional<SnapshotZnode> after =
+                    SnapshotZnode.find(files.snapshotDisk(), state, StoredAccess.PATH, pace);
+            if (differForZnode(
+                    hasDeletedRules ? TreeRules.NONE : knownRules(),
+                    rulesIn(after.map(SnapshotZnode::data).orElse(null)))) {
+                hideEarlierChanges();
+            }
+        }
+    }
+
+    private boolean searchLog(Position end) throws IOException {
         try (LogCursor cursor = files.after(snapshot.zxid())) {
             while (cursor.next()) {
                 pace.step();
+                lastZxid = cursor.zxid();
+                lastMillis = cursor.timeMillis();
                 if (firstMillis == null) {
                     firstMillis = cursor.timeMillis();
                 }
@@ -108,24 +177,38 @@ final class HistoryPiece {
     /** A record or a rehearsal leaves the rules in force as they are, and so hides nothing. */
     private void followRules(Change change) throws IOException {
         boolean creates = change.kind() == Change.Kind.CREATE;
-        if (!creates && !rules.knowsData() && !hasSearchedRules) {
-            hasSearchedRules = true;
-            SnapshotZnode.find(files.snapshotDisk(), snapshot, StoredAccess.PATH, pace)
-                    .ifPresent(znode -> rules.complete(znode.data(), znode.acl()));
+        if (!creates) {
+            readRules();
         }
         boolean knowsOld = creates || rules.knowsData();
         TreeRules before = creates ? TreeRules.NONE : knownRules();
         rules.apply(change);
         TreeRules after = change.kind() == Change.Kind.DELETE ? TreeRules.NONE : knownRules();
-        boolean protects = before.protects(question.path()) || after.protects(question.path());
-        if (!knowsOld || (protects && !before.enforcesSameAs(after))) {
+        hasDeletedRules = change.kind() == Change.Kind.DELETE;
+        if (!knowsOld || differForZnode(before, after)) {
             rulesChangedMillis = change.txn().timeMillis();
             hideEarlierChanges();
         }
     }
 
+    private void readRules() throws IOException {
+        if (!rules.knowsData() && !hasSearchedRules) {
+            hasSearchedRules = true;
+            SnapshotZnode.find(files.snapshotDisk(), snapshot, StoredAccess.PATH, pace)
+                    .ifPresent(znode -> rules.complete(znode.data(), znode.acl()));
+        }
+    }
+
+    private boolean differForZnode(TreeRules before, TreeRules after) {
+        return (before.protects(question.path()) || after.protects(question.path()))
+                && !before.enforcesSameAs(after);
+    }
+
     private TreeRules knownRules() {
-        Slice data = rules.data();
+        return rulesIn(rules.data());
+    }
+
+    private static TreeRules rulesIn(@Nullable Slice data) {
         return TreeRules.of(data == null ? null : data.toByteArray(), 0);
     }
 
@@ -138,6 +221,11 @@ final class HistoryPiece {
             readSnapshot();
         }
         hasStart = true;
+        if (change.part() instanceof Txn.SetAcl set) {
+            aversion = set.version();
+        } else if (change.kind() != Change.Kind.SET) {
+            aversion = creates ? 0 : -1;
+        }
         Slice oldData = value.data();
         List<Acl> oldAcl = value.acl();
         boolean couldSee = creates || maySee(oldAcl);
@@ -172,6 +260,7 @@ final class HistoryPiece {
                 .ifPresent(znode -> {
                     value.complete(znode.data(), znode.acl());
                     ephemeral = znode.ephemeral();
+                    aversion = znode.aversion();
                 });
     }
 
@@ -215,6 +304,11 @@ final class HistoryPiece {
     /** The time of the last change of the rules that hides all before it; null without one. */
     @Nullable Long rulesChangedMillis() {
         return rulesChangedMillis;
+    }
+
+    /** When the log ends before a gap that is newer than all {@link #rows}; null without a gap. */
+    @Nullable Long gapMillis() {
+        return gapMillis;
     }
 
     /** Where the next older piece ends; empty if the user may see nothing older. */

@@ -18,7 +18,8 @@ import zabra.storage.SnapshotReader;
 import zabra.storage.StoredHistory.DataFile;
 
 /** One znode of a snapshot. The search for it keeps nothing else of the snapshot in memory. */
-record SnapshotZnode(@Nullable Slice data, List<Acl> acl, boolean ephemeral) {
+record SnapshotZnode(
+        @Nullable Slice data, List<Acl> acl, boolean ephemeral, long czxid, int aversion) {
     private static final long OPEN_ACL_KEY = -1;
 
     /**
@@ -46,7 +47,13 @@ record SnapshotZnode(@Nullable Slice data, List<Acl> acl, boolean ephemeral) {
         }
         List<Acl> acl = search.aclKey == OPEN_ACL_KEY ? Acl.OPEN : search.acl;
         return Optional.ofNullable(acl)
-                .map(known -> new SnapshotZnode(search.data, known, search.ephemeral));
+                .map(known ->
+                        new SnapshotZnode(
+                                search.data,
+                                known,
+                                search.ephemeral,
+                                search.czxid,
+                                search.aversion));
     }
 
     /** Ends the second pass. */
@@ -60,6 +67,8 @@ record SnapshotZnode(@Nullable Slice data, List<Acl> acl, boolean ephemeral) {
         private final SearchPace pace;
         private boolean found;
         private long aclKey;
+        private long czxid;
+        private int aversion;
         private boolean ephemeral;
         private @Nullable Slice data;
         private @Nullable List<Acl> acl;
@@ -95,6 +104,8 @@ record SnapshotZnode(@Nullable Slice data, List<Acl> acl, boolean ephemeral) {
             }
             found = true;
             aclKey = znode.aclKey;
+            czxid = znode.czxid;
+            aversion = znode.aversion;
             ephemeral = EphemeralOwner.session(znode.ephemeralOwner, true) != 0;
             if (znode.dataLength >= 0) {
                 int end = znode.dataOffset + znode.dataLength;

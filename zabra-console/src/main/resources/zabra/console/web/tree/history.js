@@ -29,18 +29,21 @@ const WATCH_MILLIS = 3000;
 /** @param {{path: string}} props */
 export function History({ path }) {
   const { pieces, revision, running, waiting, problem, again, older, stop } = useSearch(path);
-  const rows = pieces.flatMap(({ changes, server }) => changes.map((change) => ({ change, server })));
+  const rows = pieces.flatMap(({ changes }) => changes);
   const last = pieces.at(-1);
   const finished = Boolean(last && !last.ticket);
   return card(
     "History",
     [
       (finished || rows.length > 0) && span("", plural(rows.length, "change"), !finished && " so far"),
-      rows.length > 0 && !rows[0].change.who && span("", "Only administrators see who made them"),
+      rows.length > 0 && !rows[0].who && span("", "Only administrators see who made them"),
       button({ onClick: again }, "Search again"),
     ],
     revision && h(StaleNotice, { path, revision }),
-    rows.map((row) => h(ChangeRow, row)),
+    pieces.map(({ changes, server, gap }) => [
+      gap !== null && gapNote(gap),
+      changes.map((change) => h(ChangeRow, { change, server })),
+    ]),
     problem && notice("bad", problem),
     last && finished
       ? ending(last)
@@ -62,6 +65,14 @@ function progress(last, running, waiting) {
     .filter(Boolean)
     .join(" ");
 }
+
+/** @param {number} time */
+const gapNote = (time) =>
+  notice(
+    "warn",
+    `This server's log has a gap after ${dateTime(time)}, because the server received the leader's state. ` +
+      "Another server may have the changes of that time.",
+  );
 
 /** @param {HistoryPiece} last */
 function ending({ begin, rulesChanged }) {
