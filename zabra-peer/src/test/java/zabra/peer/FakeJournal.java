@@ -11,7 +11,7 @@ public final class FakeJournal implements Journal {
     final List<Long> appended = new ArrayList<>();
     final List<Long> flushed = new ArrayList<>();
     final List<DurableStep> steps = new ArrayList<>();
-    int rolls;
+    public int rolls;
     long queuedBytes;
 
     /** What was appended last. */

@@ -17,7 +17,12 @@ final class ThrottledRequestsTest {
             new PeerHarness(
                     new PeerOptions(
                             new ReplicaOptions(
-                                    2000, WAIT_MILLIS, 100_000, 0, defaults.replica().containers()),
+                                    2000,
+                                    WAIT_MILLIS,
+                                    100_000,
+                                    true,
+                                    0,
+                                    defaults.replica().containers()),
                             defaults.requests(),
                             defaults.admission(),
                             defaults.throttle(),

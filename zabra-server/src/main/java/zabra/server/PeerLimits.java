@@ -68,6 +68,7 @@ public final class PeerLimits {
                         sessions.tickMillis(),
                         requests.throttledOpMillis(),
                         config.storage().snapCount(),
+                        config.storage().snapshotsFollowTree(),
                         config.storage().snapSizeBytesMax(),
                         new ReplicaOptions.Containers(
                                 reaper.checkIntervalMillis(),

@@ -11,6 +11,11 @@ public interface SnapshotPort {
         return Optional.empty();
     }
 
+    /** How many transactions the start has read after the newest snapshot. */
+    default long replayedTransactions() {
+        return 0;
+    }
+
     /** Whether an earlier snapshot is still being written. */
     boolean isBusy();
 

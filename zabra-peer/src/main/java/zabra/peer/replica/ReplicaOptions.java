@@ -6,12 +6,15 @@ package zabra.peer.replica;
  * @param tickMillis the time unit; sessions expire on its multiples
  * @param throttledOpWaitMillis requests that waited longer are refused; 0: off
  * @param snapCount transactions between snapshots, roughly
+ * @param snapshotsFollowTree whether a large tree waits for more than {@code snapCount}
+ *     transactions
  * @param snapSizeBytes log bytes between snapshots, roughly; 0 or less: no limit
  */
 public record ReplicaOptions(
         int tickMillis,
         long throttledOpWaitMillis,
         int snapCount,
+        boolean snapshotsFollowTree,
         long snapSizeBytes,
         Containers containers) {
     /**
@@ -25,6 +28,11 @@ public record ReplicaOptions(
     /** With defaults for the other settings. */
     public static ReplicaOptions of(int tickMillis, int snapCount) {
         return new ReplicaOptions(
-                tickMillis, 0, snapCount, 4L << 30, new Containers(60_000, Integer.MAX_VALUE, 0));
+                tickMillis,
+                0,
+                snapCount,
+                true,
+                4L << 30,
+                new Containers(60_000, Integer.MAX_VALUE, 0));
     }
 }

@@ -11,6 +11,11 @@ import zabra.tree.DataTree;
  * limit on the size of the log. The number is random, so that the servers of an ensemble do not all
  * write at the same time.
  *
+ * <p>Unless the user has set {@code snapCount}, a large tree also waits until a snapshot pays:
+ * until a start would spend a fixed share of its time on the log. The log still begins a new file
+ * after {@code snapCount} transactions, because a search for one transaction reads a file from its
+ * beginning.
+ *
  * <p>A large tree that changes fast would be written all the time, which takes a core from the
  * clients, and memory for the old state. So after a snapshot that took long there is a pause in
  * proportion. The log may then have more than {@code snapCount} transactions, but not exceed its
@@ -35,6 +40,12 @@ public final class SnapshotSchedule {
     /** Refused writes cause no snapshot before their log has at least half of this size. */
     private static final long REFUSED_BYTES_MIN = 16L << 20;
 
+    /** A snapshot pays when the work of the log is half to all of this part of the tree's work. */
+    private static final double LOG_SHARE = 0.6;
+
+    /** A start reads so many bytes in the time that it needs for one znode or transaction. */
+    private static final int BYTES_PER_WORK = 1024;
+
     private final SnapshotPort port;
     private final RandomGenerator random;
 
@@ -49,7 +60,12 @@ public final class SnapshotSchedule {
 
     private long measuredZxid = -1;
     private int snapCount;
+    private boolean followsTree;
     private long snapSizeBytes;
+
+    /** The {@link #count} at the beginning of the newest log file. */
+    private long countAtRoll;
+
     private long count;
     private long bytes;
     private long refusedBytes;
@@ -66,10 +82,13 @@ public final class SnapshotSchedule {
         this.random = random;
         room = port.logRoom().orElse(null);
         change(options);
+        // A server that restarts often would otherwise never write a snapshot of a large tree.
+        count = followsTree ? port.replayedTransactions() : 0;
     }
 
     /** The transactions since the last snapshot count towards the new limits. */
     void change(ReplicaOptions options) {
+        followsTree = options.snapshotsFollowTree();
         int nextCount = Math.max(2, options.snapCount());
         if (nextCount != snapCount || options.snapSizeBytes() != snapSizeBytes) {
             snapCount = nextCount;
@@ -112,12 +131,26 @@ public final class SnapshotSchedule {
         if (begunMillis != -1 && !port.isBusy()) {
             rest(nowMillis);
         }
-        boolean many = count > countLimit || hasTooManyRefusals(tree);
+        boolean pays = count > countLimit && pays(tree);
+        boolean many = pays || hasTooManyRefusals(tree);
         boolean due = isLogTooLarge() || (many && nowMillis >= restUntilMillis);
         if (due && !port.isBusy()) {
             journal.roll();
             save(tree, nowMillis);
+        } else if (!pays && count - countAtRoll > countLimit) {
+            journal.roll();
+            countAtRoll = count;
         }
+    }
+
+    /** The limit has the same random factor as the limit on the count. */
+    private boolean pays(DataTree tree) {
+        if (!followsTree) {
+            return true;
+        }
+        long treeWork = tree.znodeCount() + tree.snapshotBytes() / BYTES_PER_WORK;
+        return count + bytes / BYTES_PER_WORK
+                > treeWork * LOG_SHARE * ((double) countLimit / snapCount);
     }
 
     private boolean isLogTooLarge() {
@@ -156,6 +189,7 @@ public final class SnapshotSchedule {
 
     private void save(DataTree tree, long nowMillis) {
         count = 0;
+        countAtRoll = 0;
         bytes = 0;
         refusedBytes = 0;
         draw();

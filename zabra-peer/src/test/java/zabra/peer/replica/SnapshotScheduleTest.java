@@ -7,8 +7,14 @@ import org.junit.jupiter.api.Test;
 import zabra.peer.FakeJournal;
 import zabra.peer.PeerOptions;
 import zabra.peer.port.SnapshotPort;
+import zabra.protocol.Acl;
+import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
 import zabra.protocol.snapshot.StateImage;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
+import zabra.tree.TreeListener;
 import zabra.tree.TreeOptions;
 
 final class SnapshotScheduleTest {
@@ -28,6 +34,12 @@ final class SnapshotScheduleTest {
     private static final class SlowPort implements SnapshotPort {
         private int begun;
         private boolean busy;
+        private long replayed;
+
+        @Override
+        public long replayedTransactions() {
+            return replayed;
+        }
 
         @Override
         public boolean isBusy() {
@@ -58,6 +70,52 @@ final class SnapshotScheduleTest {
         assertThat(begunAt(0)).isZero();
         log(SNAP_COUNT / 2 + 1);
         assertThat(begunAt(0)).isEqualTo(1);
+    }
+
+    /** A start needs as long for this tree as for 100,000 small transactions. */
+    private void growTree() {
+        Slice data = Slice.of(new byte[1 << 20]);
+        for (int zxid = 1; zxid <= 100; zxid++) {
+            Txn create = new Txn.Create(OpCode.CREATE, "/" + zxid, data, Acl.OPEN, false, -1);
+            tree.apply(new LoggedTxn(1, 0, zxid, 0, create), TreeListener.NONE);
+        }
+    }
+
+    private SnapshotSchedule scheduleOf(boolean followsTree) {
+        ReplicaOptions.Containers containers = ReplicaOptions.of(1, 1).containers();
+        return new SnapshotSchedule(
+                port, new ReplicaOptions(1, 0, 1_000, followsTree, 0, containers), new Random(7));
+    }
+
+    /** How many small transactions come before the first snapshot. */
+    private int countUntilSnapshot(SnapshotSchedule tried) {
+        int count = 0;
+        for (; port.begun == 0; count++) {
+            tried.applied(0, false);
+            tried.consider(tree, journal, 0);
+        }
+        return count;
+    }
+
+    @Test
+    void aLargeTreeWaitsForALongerLogInSeveralFiles() {
+        growTree();
+        int count = countUntilSnapshot(scheduleOf(true));
+        assertThat(count).isBetween(30_000, 62_000);
+        assertThat(journal.rolls).isGreaterThanOrEqualTo(count / 1_000);
+    }
+
+    @Test
+    void aSnapCountOfTheUserHoldsForALargeTree() {
+        growTree();
+        assertThat(countUntilSnapshot(scheduleOf(false))).isBetween(500, 1_001);
+    }
+
+    @Test
+    void theLogBeforeARestartCounts() {
+        growTree();
+        port.replayed = 62_000;
+        assertThat(countUntilSnapshot(scheduleOf(true))).isOne();
     }
 
     private void refuse(int count) {

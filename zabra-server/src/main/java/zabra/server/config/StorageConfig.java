@@ -8,6 +8,7 @@ import zabra.storage.TxnLogOptions;
  * Transaction log and snapshots.
  *
  * @param snapCount transactions per log and snapshot; the real point is random in [n/2+1, n]
+ * @param snapshotsFollowTree true unless the user has set {@code snapCount}
  * @param snapSizeBytesMax the same by bytes of log; 0 or less for no limit
  * @param log how the log is written
  * @param recovery what recovery may assume
@@ -17,6 +18,7 @@ import zabra.storage.TxnLogOptions;
  */
 public record StorageConfig(
         int snapCount,
+        boolean snapshotsFollowTree,
         long snapSizeBytesMax,
         TxnLogOptions log,
         RecoveryOptions recovery,

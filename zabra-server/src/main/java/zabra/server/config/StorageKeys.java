@@ -74,7 +74,8 @@ final class StorageKeys {
                                 + " without the [refused writes](sizing.md#heap-disk-and-cores). If"
                                 + " snapshots take long, the server waits between them so that they"
                                 + " use a fifth of the time; it waits a minute at most, or until"
-                                + " `snapSizeLimitInKb`");
+                                + " `snapSizeLimitInKb`. Without this key, a large tree waits for a"
+                                + " [longer log](sizing.md#heap-disk-and-cores)");
     static final Applied<Long> SNAP_SIZE =
             KEYS.prefixed("snapSizeLimitInKb", SIZE_LIMIT, 4_194_304L)
                     .live()
@@ -165,6 +166,7 @@ final class StorageKeys {
         }
         return new StorageConfig(
                 snapCount,
+                !settings.has(SNAP_COUNT),
                 bytes(settings.get(SNAP_SIZE)),
                 new TxnLogOptions(
                         settings.get(PREALLOCATE) << 10,

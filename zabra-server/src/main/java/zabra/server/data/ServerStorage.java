@@ -119,6 +119,8 @@ public final class ServerStorage {
         loadedZxid = Math.max(0, found.recovered().lastZxid());
         durable.set(found.recovered().lastZxid());
         if (member.isPresent()) {
+            // A single server has begun a snapshot at its start.
+            snapshots.setReplayedTransactions(found.recovered().txnCount());
             announce(member.get().state(), events.restores());
         }
         countSetAside();

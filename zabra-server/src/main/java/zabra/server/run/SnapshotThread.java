@@ -59,6 +59,7 @@ public final class SnapshotThread implements SnapshotPort, Executor {
     /** When the writer last made progress, or got its first image. */
     private volatile long progressNanos;
 
+    private volatile long replayedTransactions;
     private volatile boolean stopping;
 
     /**
@@ -80,6 +81,16 @@ public final class SnapshotThread implements SnapshotPort, Executor {
 
     public void start() {
         thread.start();
+    }
+
+    /** Call it before the replica is made. */
+    public void setReplayedTransactions(long count) {
+        replayedTransactions = count;
+    }
+
+    @Override
+    public long replayedTransactions() {
+        return replayedTransactions;
     }
 
     /** With other values, the first purge is at once, as after a start. */

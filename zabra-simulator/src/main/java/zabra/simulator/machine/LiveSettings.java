@@ -101,6 +101,7 @@ public record LiveSettings(
                 tickMillis,
                 requests.throttledOpWaitMillis,
                 snapCount,
+                snapCount % 2 == 1,
                 upkeep.snapSizeBytes,
                 new ReplicaOptions.Containers(
                         (long) upkeep.checkTicks * tickMillis,
