@@ -124,7 +124,7 @@ public final class TlsContext {
             return Optional.of(BoringSsl.of(options, incoming.keys, incoming.trust, nanos));
         } catch (BoringSsl.UnusableException e) {
             LOG.warn(
-                    "tls.boringSsl: using the TLS of the JDK instead of BoringSSL, because {}",
+                    "The client ports use the TLS of the JDK instead of BoringSSL, because {}",
                     e.getMessage());
             return Optional.empty();
         }

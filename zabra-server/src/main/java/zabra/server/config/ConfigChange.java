@@ -107,6 +107,7 @@ public final class ConfigChange {
         all.removeAll(
                 names(
                         TlsKeys.BORING_SSL,
+                        TlsKeys.OPEN_SSL,
                         TlsKeys.PORT,
                         TlsKeys.ADDRESS,
                         TlsKeys.HANDSHAKES,

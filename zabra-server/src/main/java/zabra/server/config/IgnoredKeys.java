@@ -82,7 +82,6 @@ final class IgnoredKeys {
                 "the audit log goes to SLF4J",
                 "audit.impl.class=org.apache.zookeeper.audit.slf4jauditlogger"
                         + "|org.apache.zookeeper.audit.log4jauditlogger");
-        add("Zabra uses the TLS of the JDK, unless tls.boringSsl is true", "ssl.sslProvider=jdk");
         add(
                 "renewed certificates are always loaded",
                 "client.certReload=true sslQuorumReloadCertFiles=true");

@@ -159,7 +159,8 @@ final class TlsAssembly {
     }
 
     private TlsOptions.Provider provider() {
-        return settings.get(TlsKeys.BORING_SSL)
+        boolean hasOwnKey = settings.has(TlsKeys.BORING_SSL);
+        return settings.get(hasOwnKey ? TlsKeys.BORING_SSL : TlsKeys.OPEN_SSL)
                 ? TlsOptions.Provider.BORING_SSL
                 : TlsOptions.Provider.JDK;
     }

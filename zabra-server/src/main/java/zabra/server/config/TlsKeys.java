@@ -6,6 +6,7 @@ import static zabra.server.config.Proof.MEMBERS;
 import static zabra.server.config.Proof.START;
 import static zabra.server.config.Values.atLeast;
 import static zabra.server.config.Values.bindAddress;
+import static zabra.server.config.Values.choice;
 import static zabra.server.config.Values.file;
 import static zabra.server.config.Values.onlyTrue;
 import static zabra.server.config.Values.port;
@@ -13,6 +14,7 @@ import static zabra.server.config.Values.text;
 import static zabra.server.config.Values.trueOrFalse;
 
 import java.nio.file.Path;
+import java.util.Map;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
@@ -50,12 +52,32 @@ final class TlsKeys {
                             "PEM file with the authority that signs the certificates of servers and"
                                     + " clients");
 
-    /**
-     * Not ZooKeeper's ssl.sslProvider: with that, releases accept clients that BoringSSL refuses.
-     */
+    static final Applied<Boolean> OPEN_SSL =
+            CLIENT_KEYS
+                    .prefixed(
+                            "ssl.sslProvider",
+                            choice(
+                                            Map.of(
+                                                    "jdk",
+                                                    false,
+                                                    "openssl",
+                                                    true,
+                                                    "openssl_refcnt",
+                                                    true),
+                                            "JDK or OPENSSL")
+                                    .or(false, "the TLS of the JDK is used"),
+                            false)
+                    .showsDefault("JDK")
+                    .provedBy(START)
+                    .onlyTo(Direction.LESS)
+                    .means(
+                            "`OPENSSL`: the client ports use"
+                                    + " [BoringSSL](tls.md#cheaper-handshakes)");
+
     static final Applied<Boolean> BORING_SSL =
             CLIENT_KEYS
                     .own("tls.boringSsl", trueOrFalse(), false)
+                    .showsDefault("as `ssl.sslProvider` says")
                     .with(PROTECTS)
                     .provedBy(START)
                     .onlyTo(Direction.LESS)

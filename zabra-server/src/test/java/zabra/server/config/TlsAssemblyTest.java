@@ -75,8 +75,11 @@ final class TlsAssemblyTest {
     }
 
     @Test
-    void zooKeepersKeyKeepsTheJdk() throws Exception {
-        ServerConfig config = member(with(THREE_LINES, "ssl.sslProvider=OPENSSL"));
+    void zooKeepersKeyChoosesBoringSslUnlessOurKeySaysNo() throws Exception {
+        String[] lines = with(THREE_LINES, "ssl.sslProvider=OPENSSL");
+        assertThat(member(lines).tls().clients().orElseThrow().provider())
+                .isEqualTo(TlsOptions.Provider.BORING_SSL);
+        ServerConfig config = member(with(lines, "tls.boringSsl=false"));
         assertThat(config.tls().clients().orElseThrow().provider())
                 .isEqualTo(TlsOptions.Provider.JDK);
     }
