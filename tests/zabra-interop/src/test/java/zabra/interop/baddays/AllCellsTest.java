@@ -45,7 +45,7 @@ final class AllCellsTest {
         System.out.println(Table.of(results));
         System.out.println(Table.ofRecurring(results));
         if (Boolean.parseBoolean(System.getProperty("baddays.page", "false"))) {
-            Table.write(Supplies.PROJECT.resolve("docs/internals/bad-days.md"), results);
+            Table.write(Supplies.PROJECT.resolve("bench/results/bad-days.md"), results);
         }
         assertThat(
                         cells.stream()

@@ -16,27 +16,27 @@ record Explanation(String cells, String losses, String reason) {
                     new Explanation(
                             "cut/.*short",
                             "affected reads",
-                            "Without a quorum, Zabra [stops answering](../failover.md#locks) before"
-                                    + " a session can expire. ZooKeeper answers with old data until"
-                                    + " `syncLimit`."),
+                            "Without a quorum, Zabra [stops"
+                                + " answering](../../docs/failover.md#locks) before a session can"
+                                + " expire. ZooKeeper answers with old data until `syncLimit`."),
                     new Explanation(
                             "migration/observer/.*short",
                             "(affected|other) (reads|sessions)",
                             "A reader knows only its own server, so it waits for each restart. Here"
-                                + " Zabra has no [AOT cache](../machine.md#the-aot-cache), and on"
-                                + " busy cores it then starts more slowly than ZooKeeper. That can"
-                                + " outlast a session of 6 s."),
+                                + " Zabra has no [AOT cache](../../docs/machine.md#the-aot-cache),"
+                                + " and on busy cores it then starts more slowly than ZooKeeper."
+                                + " That can outlast a session of 6 s."),
                     new Explanation(
                             "recurring/pauses",
                             "wait",
                             "Zabra replaces a paused leader twice before it raises its timeout."
                                     + " Each election gives the session [its full"
-                                    + " timeout](../failover.md#locks) again."),
+                                    + " timeout](../../docs/failover.md#locks) again."),
                     new Explanation(
                             "recurring/lost-quorum",
                             "wait",
-                            "Without a quorum, the leader [extends](../failover.md#locks) the"
-                                    + " session, because its client may be waiting."));
+                            "Without a quorum, the leader [extends](../../docs/failover.md#locks)"
+                                    + " the session, because its client may be waiting."));
 
     boolean covers(String cell, String loss) {
         return Pattern.compile(cells).matcher(cell).lookingAt() && loss.matches(losses);

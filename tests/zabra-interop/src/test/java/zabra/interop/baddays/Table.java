@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes the results as the tables of {@code docs/internals/bad-days.md}. */
+/** Writes the results as the tables of {@code bench/results/bad-days.md}. */
 final class Table {
     private static final String BEGIN = "<!-- table: written by bench/bad-days -->\n";
     private static final String BEGIN_RECURRING =

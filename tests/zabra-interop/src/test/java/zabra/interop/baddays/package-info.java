@@ -1,5 +1,5 @@
 /**
  * Does the same harm to ZooKeeper and to Zabra, and compares what their clients see. {@code
- * docs/internals/bad-days.md} has the method and the table.
+ * bench/results/bad-days.md} has the method and the table.
  */
 package zabra.interop.baddays;

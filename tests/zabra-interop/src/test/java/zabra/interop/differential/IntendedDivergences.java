@@ -10,7 +10,7 @@ import zabra.protocol.SetWatches;
 
 /**
  * Requests that Zabra answers otherwise than Apache ZooKeeper on purpose. The generator makes none
- * of them. docs/internals/differences.md lists each one with its reason, for users.
+ * of them. docs/reference/differences.md lists each one with its reason, for users.
  *
  * <ul>
  *   <li>DELETE_CONTAINER from a client deletes any childless node there, without a look at its ACL.

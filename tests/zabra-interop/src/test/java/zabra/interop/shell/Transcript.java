@@ -18,7 +18,7 @@ record Transcript(int exitCode, List<String> out, List<String> err, List<String>
                     Pattern.compile("(?<=ephemeralOwner = 0x)1[0-9a-f]{10,}"),
                     Pattern.compile("127\\.0\\.0\\.1:\\d+$"));
 
-    /** What only one of the shells says; docs/internals/differences.md has the reasons. */
+    /** What only one of the shells says; docs/reference/differences.md has the reasons. */
     private static final List<Pattern> OWN =
             List.of(
                     // The meaning of options behind a command's usage, and our own command.
