@@ -16,6 +16,7 @@ final class OrphansTest {
 
     private final PeerHarness harness = new PeerHarness();
 
+    /** Guards against ZOOKEEPER-1367. */
     @Test
     void areEndedByATransactionAndNotBehindTheBackOfOthers() {
         for (String path : new String[] {"/a", "/b"}) {

@@ -24,6 +24,9 @@ import zabra.storage.RestoreMark.Mode;
  * Tries {@link Rules#decide} on three servers: after every history of three epochs, every sequence
  * of up to three commands, each on every subset of the servers. Between two commands, any quorum
  * may serve.
+ *
+ * <p>The elections are a model, in which a server copies the tree of every leader that it does not
+ * exclude.
  */
 final class EveryRecoveryTest {
     private static final String EPOCHS_GROW = "each leader gets a higher epoch";

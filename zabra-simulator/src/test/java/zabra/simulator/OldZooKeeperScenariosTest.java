@@ -15,7 +15,11 @@ import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
 
-/** A follower with the habits of ZooKeeper 3.8 joins a leader at its first attempt. */
+/**
+ * A follower with the habits of ZooKeeper 3.8 joins a leader at its first attempt.
+ *
+ * <p>Guards against ZOOKEEPER-4685 and ZOOKEEPER-4394.
+ */
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4, 5})
 final class OldZooKeeperScenariosTest {

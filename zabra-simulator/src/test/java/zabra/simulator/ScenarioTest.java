@@ -66,7 +66,7 @@ class ScenarioTest {
 
     /**
      * Synchronizing breaks off after any of its messages: half a history is none, and what was
-     * received counts only once it is logged.
+     * received counts only once it is logged. Guards against ZOOKEEPER-5094 and ZOOKEEPER-2355.
      */
     @Test
     void aSynchronizationThatBreaksOffAnywhereIsBegunAnew() {

@@ -110,6 +110,7 @@ class EpochFilesTest {
         assertThat(load(zxid(1))).isEqualTo(new EpochFiles.Epochs(3, 2));
     }
 
+    /** Guards against ZOOKEEPER-2307, ZOOKEEPER-2354, ZOOKEEPER-4269 and ZOOKEEPER-1653. */
     @Test
     void aCrashAtAnyStepRestartsWithAtLeastWhatWasKnown() throws IOException {
         for (int fail = 0; fail < 12; fail++) {

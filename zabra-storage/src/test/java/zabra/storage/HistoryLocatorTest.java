@@ -113,6 +113,7 @@ class HistoryLocatorTest {
         assertThat(range(EPOCH1 + 5, EPOCH1 + 6)).containsExactly(EPOCH1 + 6);
     }
 
+    /** Guards against ZOOKEEPER-2846 and ZOOKEEPER-2418. */
     @Test
     void anEpochBeginsOnlyAfterWhatIsKnown() throws IOException {
         history();

@@ -71,6 +71,7 @@ class LogTruncationTest {
         }
     }
 
+    /** Guards against ZOOKEEPER-4837. */
     @Test
     void snapshotsThatMayHoldMoreAreDropped() throws IOException {
         SimulatedDisk disk = history();

@@ -63,6 +63,7 @@ class PurgeTest {
         assertThat(disk.list()).contains("log.15").doesNotContain("log.b");
     }
 
+    /** Guards against ZOOKEEPER-3231, ZOOKEEPER-2574, ZOOKEEPER-2420 and ZOOKEEPER-1489. */
     @Test
     void damagedSnapshotsDoNotCount() throws IOException {
         SimulatedDisk disk = new SimulatedDisk();

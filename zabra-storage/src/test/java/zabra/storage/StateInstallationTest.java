@@ -216,6 +216,7 @@ class StateInstallationTest {
         assertThat(disk.list()).contains("received.8", "log.1");
     }
 
+    /** Guards against ZOOKEEPER-4712 and ZOOKEEPER-4541. */
     @Test
     void aSnapshotOfWhatWasTakenBackIsDropped() throws IOException {
         SimulatedDisk disk = history();

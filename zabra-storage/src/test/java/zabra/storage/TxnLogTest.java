@@ -189,6 +189,7 @@ class TxnLogTest {
         }
     }
 
+    /** Guards against ZOOKEEPER-4882. */
     @Test
     void afterAFailureItRefusesFurtherUse() throws IOException {
         TxnLog log = new TxnLog(disk, SMALL);

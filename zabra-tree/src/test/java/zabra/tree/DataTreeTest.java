@@ -192,6 +192,10 @@ class DataTreeTest {
         assertThat(view.pzxid()).isEqualTo(3);
     }
 
+    /**
+     * Guards against ZOOKEEPER-3127, ZOOKEEPER-3144, ZOOKEEPER-3145, ZOOKEEPER-3249 and
+     * ZOOKEEPER-3306.
+     */
     @Test
     void aDeleteTakesAlongWhatASnapshotAheadOfItHasBelow() {
         apply(1, create("/a", "x", 1));

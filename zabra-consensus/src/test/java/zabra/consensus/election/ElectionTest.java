@@ -192,6 +192,7 @@ class ElectionTest {
         assertThat(server.takeSent()).isEmpty();
     }
 
+    /** Guards against ZOOKEEPER-1732, ZOOKEEPER-1805 and ZOOKEEPER-1818. */
     @Test
     void joinsARunningEnsembleWhoseMembersRememberDifferentVotes() {
         Server server = Server.looking(1, 50, 1);
@@ -302,6 +303,7 @@ class ElectionTest {
         assertThat(observer.takeSent()).extracting(Sent::to).contains(1L);
     }
 
+    /** Guards against ZOOKEEPER-261 and ZOOKEEPER-2325. */
     @Test
     void anEmptyServerHearsNoVotesAndIsNotHeard() {
         Server empty = Server.looking(3, -1, 0);

@@ -12,5 +12,8 @@
  *
  * <p>Left out: damaged files, restores, the ids of ensembles, lists of members that an operator
  * edits, votes that are older than a decision, and a second proposal while one is open.
+ *
+ * <p>The model assumes that a leader that gathers promises sees the link of a voter close when that
+ * voter loses its data.
  */
 package zabra.consensus.lostdata;

@@ -158,7 +158,7 @@ final class EnsembleTest {
 
     /**
      * What a follower got while it was synchronized must be in its window like all else, or it
-     * would pass on a history with a hole when it leads.
+     * would pass on a history with a hole when it leads. Guards against ZOOKEEPER-4925.
      */
     @Test
     void whoWasSynchronizedSynchronizesOthersFromBefore() {

@@ -34,6 +34,7 @@ final class JoiningTest {
         UP_TO_DATE
     }
 
+    /** Guards against ZOOKEEPER-4394 and ZOOKEEPER-4785. */
     @Test
     void everyOrderOfCommitsAroundNewLeaderEndsInTheSameHistory() {
         List<List<Step>> orders = new ArrayList<>();

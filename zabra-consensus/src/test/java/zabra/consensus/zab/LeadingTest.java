@@ -89,6 +89,7 @@ final class LeadingTest {
         assertThat(leader.asked()).isEmpty();
     }
 
+    /** Guards against ZOOKEEPER-2959 and ZOOKEEPER-764. */
     @Test
     void countsNoObserverAndNoStranger() {
         lead();
@@ -116,6 +117,7 @@ final class LeadingTest {
         }
     }
 
+    /** Guards against ZOOKEEPER-4685. */
     @Test
     void takesNoOtherAcknowledgementForThatOfNewLeader() {
         gather(false);
@@ -320,6 +322,7 @@ final class LeadingTest {
                         "link2 NEWLEADER 2");
     }
 
+    /** Guards against ZOOKEEPER-3104. */
     @Test
     void whatIsNotAppliedYetIsBeforeItsStateIsSent() {
         leader = new Recorder(3, new ZabState(z(1, 2), z(1, 1), 1, 1));
@@ -346,6 +349,7 @@ final class LeadingTest {
         assertThat(leader.asked()).endsWith("link1 close", "role LOOKING");
     }
 
+    /** Guards against ZOOKEEPER-2201, ZOOKEEPER-2380 and ZOOKEEPER-3774. */
     @Test
     void aProposalThatIsNotAcknowledgedCostsTheConnection() {
         establish(false);
@@ -402,6 +406,7 @@ final class LeadingTest {
         assertThat(leader.asked()).endsWith("role LOOKING");
     }
 
+    /** Guards against ZOOKEEPER-3109. */
     @Test
     void givesUpWaitingForAVoterThatLooksElsewhere() {
         lead();

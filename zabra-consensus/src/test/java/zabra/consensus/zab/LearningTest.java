@@ -131,6 +131,7 @@ final class LearningTest {
         assertThat(follower.asked()).containsExactly("link1 ACKEPOCH 0x100000002 -1");
     }
 
+    /** Guards against ZOOKEEPER-3911, ZOOKEEPER-3023 and ZOOKEEPER-4643. */
     @Test
     void acknowledgesNewLeaderAfterHistoryAndEpoch() {
         promise(EPOCH_2);
@@ -167,6 +168,7 @@ final class LearningTest {
                 .containsExactly("link1 ACK 0x200000002", "link1 ACK 0x200000003");
     }
 
+    /** Guards against ZOOKEEPER-4646. */
     @Test
     void broadcastAppendsThenAcknowledgesThenDelivers() {
         serve(EPOCH_2);
@@ -208,6 +210,7 @@ final class LearningTest {
         assertThat(follower.zab.lookingBecause()).contains("0x200000002 after 0x100000002");
     }
 
+    /** Guards against ZOOKEEPER-4925. */
     @Test
     void leavesALeaderWhoseHistoryHasAGapAndAsksForItsState() {
         promise(EPOCH_2);
@@ -292,6 +295,7 @@ final class LearningTest {
         assertThat(follower.comparableAfter).isEqualTo(z(2, 5));
     }
 
+    /** Guards against ZOOKEEPER-3642 and ZOOKEEPER-2872. */
     @Test
     void aStateThatIsCutShortChangesNothing() {
         promise(EPOCH_2);
@@ -301,6 +305,7 @@ final class LearningTest {
         assertThat(follower.zab.role()).isEqualTo(Role.LOOKING);
     }
 
+    /** Guards against ZOOKEEPER-2845. */
     @Test
     void votesOnlyOnceAllIsOnDisk() {
         promise(EPOCH_2);

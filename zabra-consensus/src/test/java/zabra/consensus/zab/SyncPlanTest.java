@@ -47,6 +47,7 @@ final class SyncPlanTest {
         }
     }
 
+    /** Guards against ZOOKEEPER-1154, ZOOKEEPER-596 and ZOOKEEPER-1156. */
     @Test
     void everyLearnerGetsTheHistoryOfItsLeader() {
         List<Past> pasts = new ArrayList<>();

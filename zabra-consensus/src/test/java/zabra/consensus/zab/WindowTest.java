@@ -65,6 +65,7 @@ final class WindowTest {
         }
     }
 
+    /** Guards against ZOOKEEPER-3526 and ZOOKEEPER-4352. */
     @Test
     void truncatesWithinAndBeyond() {
         Window window = of(5);

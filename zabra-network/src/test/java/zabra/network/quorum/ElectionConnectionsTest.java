@@ -55,6 +55,7 @@ class ElectionConnectionsTest {
         assertThat(other.inbox().rest()).isEmpty();
     }
 
+    /** Guards against ZOOKEEPER-4220. */
     @Test
     void bothMayDialAtOnce() {
         Server one = ensemble.start(1);

@@ -62,6 +62,7 @@ class HostileConnectionsTest {
         assertThat(one.inbox().rest()).isEmpty();
     }
 
+    /** Guards against ZOOKEEPER-3769. */
     @Test
     void aMalformedNotificationIsPassedOverAFrameIsNot() throws IOException {
         Server one = ensemble.start(1);
@@ -83,6 +84,7 @@ class HostileConnectionsTest {
         }
     }
 
+    /** Guards against ZOOKEEPER-3320, ZOOKEEPER-3756 and ZOOKEEPER-3172. */
     @Test
     void strangersThatSayNothingMakeRoomForOthers() throws IOException {
         Server one = ensemble.start(1, TestEnsemble.options(600_000, 3, 1 << 20, 1 << 20));

@@ -194,6 +194,7 @@ class DurableStepsTest {
         }
     }
 
+    /** Guards against ZOOKEEPER-3701. */
     @Test
     void aRefusedTruncationChangesNothing() throws IOException {
         Server server = history();

@@ -24,6 +24,8 @@ import zabra.simulator.world.World;
  * The operator follows the advice of the messages, and then all servers must serve. The messages
  * are the refusals of the commands, the warnings of the servers, and the sections of
  * docs/recovery.md that they name. The operator takes a step only if the message's condition holds.
+ *
+ * <p>This class repeats the texts by hand, so change it when you change a message.
  */
 final class Advice {
     private static final String RESTORED = "all servers serve after a restore and its advice";

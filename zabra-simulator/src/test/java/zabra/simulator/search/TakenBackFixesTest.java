@@ -16,6 +16,9 @@ import zabra.fixtures.PlantedBug;
 /**
  * Brings back defects that a release had and that 20,000 seeds missed, and plants three bugs that
  * need a write between two slow parts. The search finds each.
+ *
+ * <p>The scripts {@code large} and {@code crowd} were written with two of those defects in mind,
+ * but place no fault.
  */
 @Tag("soak")
 final class TakenBackFixesTest {

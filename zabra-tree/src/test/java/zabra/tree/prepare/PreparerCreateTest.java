@@ -274,6 +274,7 @@ class PreparerCreateTest {
         assertThat(((Txn.Create) txn).acl()).containsExactly(new Acl(31, bob));
     }
 
+    /** Guards against ZOOKEEPER-4306. */
     @Test
     void whatNobodyCouldReadBackIsRefused() {
         Leader small = new Leader(new PrepareOptions(false, false, true, true, false, 200));

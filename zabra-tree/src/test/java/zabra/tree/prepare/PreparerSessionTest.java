@@ -28,6 +28,7 @@ class PreparerSessionTest {
         assertThat(leader.tree.sessions()).containsEntry(Leader.SESSION, 4000);
     }
 
+    /** Guards against ZOOKEEPER-3471 and ZOOKEEPER-2725. */
     @Test
     void closingListsAppliedAndPendingEphemeralsButNoDeletedOnes() {
         leader.given("/t");

@@ -30,7 +30,18 @@ import zabra.interop.aging.Counts.Of;
 import zabra.interop.ensemble.Member;
 import zabra.interop.server.FourLetterWord;
 
-/** Lets a month happen in an hour, and checks that no process grows. */
+/**
+ * Lets a month happen in an hour, and checks that no process grows.
+ *
+ * <p>No process restarts, because a restart would hide a leak. With {@code -Daging.leak=100} the
+ * test must fail. The results are in {@code target/aging}. If the heap rises, compare the class
+ * histograms of the second and the last quarter there.
+ *
+ * <p>A run of a few minutes can fail without a leak, because bounded buffers still fill. The test
+ * cannot see a leak that each election or each new limit clears, a leak below about 1 KB for each
+ * election, or a slow rise of native memory within {@link Quantity}'s tolerance. It does not judge
+ * the size of the backup's store or of the log output.
+ */
 @Tag("soak")
 @Tag("alone")
 @EnabledOnOs(OS.LINUX)

@@ -1,2 +1,2 @@
-/** What grows or wraps in a server that runs for a long time. See docs/internals/aging.md. */
+/** What grows or wraps in a server that runs for a long time. */
 package zabra.interop.aging;

@@ -30,7 +30,12 @@ import zabra.interop.life.LatchLoad.Line;
 
 /**
  * The life of an ensemble that has every protection on. Faults and tasks take turns with calm
- * minutes. See docs/internals/everything-on.md.
+ * minutes.
+ *
+ * <p>Many faults lie where two features meet, and most tests use the defaults. So this test uses
+ * the installation that the status calls healthy. The three clients share a machine, so no fault
+ * separates the holder of the latch from the others. A failed run keeps its directory, with each
+ * machine's logs and {@code commands.log}.
  */
 @Tag("soak")
 @Timeout(value = 12, unit = TimeUnit.HOURS)

@@ -23,7 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Plants hidden faults, follows the advice of the status, and does what a healthy status predicts.
- * See docs/internals/hidden-faults.md.
+ *
+ * <p>A hidden fault is one that no client notices until the next failover, restart or restore. Most
+ * kinds come from docs/machine.md. Others follow public reports: Wikimedia's firewall (incident
+ * 20170831-Zookeeper), GitLab's expired certificates (infrastructure issue 7468), and ZooKeeper's
+ * pull requests 117, 1109 and 2141.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
