@@ -14,6 +14,9 @@ import java.util.Optional;
  * transaction is.
  *
  * @param files all log files, the oldest first
+ *     <p>Only a gap makes a reader search all older files, because a later record then proves that
+ *     the transactions exist. Otherwise those files may have transactions that ZooKeeper has
+ *     truncated away, and ZooKeeper ignores them, too.
  */
 record OverlappingLogs(Disk logs, List<StorageNames.Named> files) {
     /**
