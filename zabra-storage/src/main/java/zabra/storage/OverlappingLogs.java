@@ -13,10 +13,11 @@ import java.util.Optional;
  * begins a new file while it logs transactions again. The names then do not show where a
  * transaction is.
  *
+ * <p>Only a gap makes a reader search all older files, because a later record then proves that the
+ * transactions exist. Otherwise those files may have transactions that ZooKeeper has truncated
+ * away, and ZooKeeper ignores them, too.
+ *
  * @param files all log files, the oldest first
- *     <p>Only a gap makes a reader search all older files, because a later record then proves that
- *     the transactions exist. Otherwise those files may have transactions that ZooKeeper has
- *     truncated away, and ZooKeeper ignores them, too.
  */
 record OverlappingLogs(Disk logs, List<StorageNames.Named> files) {
     /**
