@@ -138,7 +138,19 @@ final class BackupCommandsTest {
         assertThat(run(1, backup).err()).contains("is encrypted with the key " + keys.id());
         assertThat(run(2, backup + " --metrics-address ::1").err()).contains("--metrics-port");
         assertThat(run(2, backup + " --key-file ~/key --no-key").err()).contains("only one");
-        assertThat(run(1, "backup ~/data --to ~ --once -s SERVER --key-file ~/key").err())
+        assertThat(run(2, "backup ~/data --to ~ --once -s SERVER --key-file ~/key").err())
                 .contains("inside the store");
+        // Without --once, each other failure would make these commands wait.
+        assertThat(run(2, "backup ~/data --to s3://a:b@c -s SERVER").err()).contains("BUCKET");
+        assertThat(run(2, "backup ~/data --to ~/store --key-file /dev/null -s SERVER").err())
+                .contains("has no key");
+    }
+
+    @Test
+    void theFirstLineSaysWhetherTheBackupIsEncrypted() {
+        String backup = "backup ~/data --to ~/store --dry-run -s SERVER";
+        assertThat(run(1, backup).out()).matches("\\S+ The backup is not encrypted.*\\R");
+        assertThat(run(0, backup + " --key-file ~/key").out())
+                .matches("(?s)\\S+ The backup is encrypted\\R.*");
     }
 }

@@ -16,11 +16,13 @@ import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
+import zabra.server.run.ServerExit;
 import zabra.storage.Backup;
 import zabra.tools.backup.BackupNotice;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.TimeoutOutputStream;
 import zabra.tools.keys.BackupKeys;
+import zabra.tools.settings.WrongSettingException;
 
 /** Writes the state in a data directory to standard output. */
 @Command(
@@ -81,8 +83,13 @@ public final class BackupCommand extends Subcommand {
     @Override
     protected int run() throws IOException, InterruptedException {
         if (continuous != null) {
-            continuous.run(directories.location(), connection, key, report);
-            return 0;
+            try {
+                continuous.run(directories.location(), connection, key, report);
+                return 0;
+            } catch (WrongSettingException e) {
+                return fail(
+                        "zabra: ", Failure.invalid(e.getMessage()), ServerExit.INVALID.number());
+            }
         }
         if (connection.hasServers() || connection.hasIdentity()) {
             throw report.usage("--server and --client-configuration need --to");

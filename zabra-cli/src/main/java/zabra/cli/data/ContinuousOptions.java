@@ -22,11 +22,12 @@ import zabra.cli.history.PlaceConverter;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.network.http.HttpPortOptions;
-import zabra.network.http.HttpServer;
 import zabra.protocol.Zxid;
 import zabra.tools.backup.BackupLoop;
 import zabra.tools.backup.BackupMetrics;
+import zabra.tools.backup.BackupMetricsPort;
 import zabra.tools.backup.BackupNotice;
+import zabra.tools.backup.BackupStart;
 import zabra.tools.backup.ContinuousBackup;
 import zabra.tools.backup.LocalServer;
 import zabra.tools.backup.ObjectStore;
@@ -38,6 +39,7 @@ import zabra.tools.data.Ticker;
 import zabra.tools.keys.BackupKeys;
 import zabra.tools.metrics.MetricsPort;
 import zabra.tools.s3.Retries;
+import zabra.tools.settings.WrongSettingException;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Periods;
 
@@ -107,6 +109,60 @@ final class ContinuousOptions {
         }
         Optional<Duration> period = period(report);
         checkOptions(report);
+        notes.accept(
+                key.namesKey()
+                        ? "The backup is encrypted"
+                        : "The backup is not encrypted, because it has no key");
+        BackupMetrics counts =
+                new BackupMetrics(
+                        InstantSource.system(), supervised ? report.out()::println : _ -> {});
+        boolean repeats = !once && !dryRun;
+        try (BackupMetricsPort port =
+                new BackupMetricsPort(
+                        repeats && !supervised ? metrics : HttpPortOptions.OFF, counts, notes)) {
+            port.tryToOpen();
+            Ticker interval = Ticker.every(BackupLoop.INTERVAL);
+            Ticker ticker =
+                    () -> {
+                        interval.await();
+                        port.tryToOpen();
+                    };
+            BackupStart start =
+                    repeats ? BackupStart.waiting(ticker, counts, notes) : BackupStart.once();
+            BackupKeys keys = start.get(() -> keysOutsideTheStore(key));
+            ObjectStore store = start.get(() -> store(report));
+            LocalServer server = start.get(() -> server(location, connection, report));
+            ContinuousBackup.Settings settings =
+                    new ContinuousBackup.Settings(
+                            store, name == null ? start.get(server::name) : name, period, keys);
+            ObjectStore.syncWarning(place).ifPresent(report::warn);
+            if (dryRun) {
+                check(server, settings, report);
+                return;
+            }
+            BackupLoop loop =
+                    new BackupLoop(
+                            server, settings, InstantSource.system(), background(), notes, counts);
+            loop.whenComplete(notice(loop, server, settings, key, notes));
+            if (once) {
+                notes.accept(
+                        "The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));
+            } else {
+                repeat(loop, ticker);
+            }
+        }
+    }
+
+    private ObjectStore store(Report report) throws IOException {
+        return ObjectStore.open(
+                place,
+                System.getenv(),
+                once && !dryRun ? Retries.forTwoMinutes(report::note) : Retries.few(report::note));
+    }
+
+    /** Fails until the server answers. Before that, its disk with {@code myid} may be absent. */
+    private LocalServer server(DataLocation location, ConnectionOptions connection, Report report)
+            throws IOException {
         LocalServer server =
                 connection.hasServers()
                         ? new LocalServer(
@@ -115,36 +171,8 @@ final class ContinuousOptions {
                                 connection.settings()::sockets)
                         : LocalServer.configured(location, connection.settings());
         server.checkOutside(place);
-        ObjectStore.syncWarning(place).ifPresent(report::warn);
-        Retries retries =
-                once && !dryRun ? Retries.forTwoMinutes(report::note) : Retries.few(report::note);
-        ContinuousBackup.Settings settings =
-                new ContinuousBackup.Settings(
-                        ObjectStore.open(place, System.getenv(), retries),
-                        name == null ? server.name() : name,
-                        period,
-                        keysOutsideTheStore(key));
-        if (dryRun) {
-            check(server, settings, report);
-            return;
-        }
-        BackupLoop loop =
-                new BackupLoop(
-                        server,
-                        settings,
-                        InstantSource.system(),
-                        background(),
-                        notes,
-                        new BackupMetrics(
-                                InstantSource.system(),
-                                supervised ? report.out()::println : _ -> {}));
-        loop.whenComplete(notice(loop, server, settings, key, notes));
-        Ticker ticker = Ticker.every(BackupLoop.INTERVAL);
-        if (once) {
-            notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));
-            return;
-        }
-        repeat(loop, ticker, metricsPort == 0 || supervised ? null : loop.metrics().serve(metrics));
+        server.committed();
+        return server;
     }
 
     private Executor background() {
@@ -172,15 +200,13 @@ final class ContinuousOptions {
         return time -> notice.completeAt(time, check.poll(loop.stored()));
     }
 
-    /** {@code metrics} is null if this process serves none. */
-    private static void repeat(BackupLoop loop, Ticker ticker, HttpServer metrics)
-            throws InterruptedException {
+    private static void repeat(BackupLoop loop, Ticker ticker) throws InterruptedException {
         Thread watch =
                 Thread.ofPlatform()
                         .name("zabra-backup-watch")
                         .daemon()
                         .start(() -> loop.watch(Ticker.every(BackupLoop.INTERVAL)));
-        try (metrics) {
+        try {
             loop.run(ticker);
         } finally {
             watch.interrupt();
@@ -223,7 +249,8 @@ final class ContinuousOptions {
                 && !ObjectStore.isRemote(place)
                 && Files.exists(Path.of(place))
                 && file.toRealPath().startsWith(Path.of(place).toRealPath())) {
-            throw new IOException(file + " is inside the store. Keep the key somewhere else");
+            throw new WrongSettingException(
+                    file + " is inside the store. Keep the key somewhere else");
         }
         return keys;
     }

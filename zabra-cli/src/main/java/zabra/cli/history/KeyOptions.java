@@ -32,6 +32,11 @@ public class KeyOptions {
 
     @Spec private CommandSpec spec;
 
+    /** Whether the user has named a key. Its file may be absent. */
+    public final boolean namesKey() {
+        return file != null || (!none && BackupKeys.isNamedIn(System.getenv()));
+    }
+
     public final BackupKeys keys() throws IOException {
         if (none && file != null) {
             throw new ParameterException(

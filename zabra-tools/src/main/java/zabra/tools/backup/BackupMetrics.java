@@ -1,14 +1,10 @@
 package zabra.tools.backup;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import zabra.network.http.HttpPortOptions;
-import zabra.network.http.HttpServer;
-import zabra.tools.metrics.MetricsPort;
 
 /** Says how old a continuous backup is. Thread-safe. */
 public final class BackupMetrics {
@@ -68,10 +64,5 @@ backup_failures_total %s
                                         Duration.between(time, clock.instant()).toMillis()
                                                 / 1000.0),
                         failures.get());
-    }
-
-    /** Serves {@code /metrics} until the result is closed. */
-    public HttpServer serve(HttpPortOptions port) throws IOException {
-        return MetricsPort.serve(port, this::text);
     }
 }

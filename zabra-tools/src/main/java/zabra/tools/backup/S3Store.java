@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.tools.s3.Bucket;
 import zabra.tools.s3.Retries;
+import zabra.tools.settings.WrongSettingException;
 
 /** Keeps objects below a prefix of an S3 bucket. */
 final class S3Store implements ObjectStore {
@@ -24,7 +25,7 @@ final class S3Store implements ObjectStore {
     S3Store(String address, Map<String, String> environment, Retries retries) throws IOException {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches()) {
-            throw new IOException(
+            throw new WrongSettingException(
                     address.replaceFirst("//.*@", "//***@")
                             + ": expected s3://BUCKET/PREFIX, with letters, digits and . _ - only");
         }

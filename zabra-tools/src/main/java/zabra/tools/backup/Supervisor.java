@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import zabra.network.http.HttpPortOptions;
-import zabra.network.http.HttpServer;
 
 /**
  * Runs the backup in a second process, and starts it again whenever it ends. A pod is ready only
@@ -37,7 +36,6 @@ public final class Supervisor {
     private final Consumer<String> output;
     private final Consumer<String> notes;
     private final BackupMetrics metrics;
-    private HttpServer server;
 
     /**
      * Prepares to run a command.
@@ -82,9 +80,9 @@ public final class Supervisor {
      */
     public void run(HttpPortOptions metricsPort, Pause pause) throws InterruptedException {
         Duration wait = Duration.ofSeconds(1);
-        try {
+        try (BackupMetricsPort port = new BackupMetricsPort(metricsPort, metrics, notes)) {
             while (true) {
-                serve(metricsPort);
+                port.tryToOpen();
                 long begin = clock.millis();
                 String end = runOnce();
                 if (clock.millis() - begin > PAUSE_MAX.toMillis()) {
@@ -95,20 +93,6 @@ public final class Supervisor {
                 pause.sleep(wait);
                 wait = Duration.ofSeconds(Math.min(2 * wait.toSeconds(), PAUSE_MAX.toSeconds()));
             }
-        } finally {
-            if (server != null) {
-                server.close();
-            }
-        }
-    }
-
-    private void serve(HttpPortOptions port) {
-        try {
-            if (port.isListening() && server == null) {
-                server = metrics.serve(port);
-            }
-        } catch (IOException | RuntimeException e) {
-            notes.accept("The backup runs without metrics: " + e.getMessage());
         }
     }
 

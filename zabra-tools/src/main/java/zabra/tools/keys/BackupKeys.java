@@ -16,10 +16,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import zabra.json.EditedLines;
 import zabra.storage.DurableFiles;
 import zabra.storage.FailureText;
+import zabra.tools.settings.WrongSettingException;
 
 /**
  * The secret keys that a user has given. The first one encrypts, and all decrypt. No message shows
@@ -71,15 +73,22 @@ public final class BackupKeys {
         String path = environment.get(FILE_VARIABLE);
         String text = environment.get(VARIABLE);
         if (path != null && text != null) {
-            throw new IOException("set only one of " + FILE_VARIABLE + " and " + VARIABLE);
+            throw new WrongSettingException(
+                    "set only one of " + FILE_VARIABLE + " and " + VARIABLE);
         }
         if (path != null && path.isBlank()) {
-            throw new IOException(FILE_VARIABLE + " is empty. Name the key file, or unset it");
+            throw new WrongSettingException(
+                    FILE_VARIABLE + " is empty. Name the key file, or unset it");
         }
         if (path != null) {
             return read(Path.of(path.strip()));
         }
         return text == null ? NONE : parse(text, VARIABLE, null);
+    }
+
+    /** Whether {@link #of} gives a key or fails. It reads no file. */
+    public static boolean isNamedIn(Map<String, String> environment) {
+        return environment.containsKey(FILE_VARIABLE) || environment.containsKey(VARIABLE);
     }
 
     /** Reads a file of {@code zabra backup-key} or {@code age-keygen}. */
@@ -89,7 +98,7 @@ public final class BackupKeys {
 
     private static String text(Path file) throws IOException {
         if (file.toString().contains(KEY_START)) {
-            throw new IOException("give the path of the key file, not the key");
+            throw new WrongSettingException("give the path of the key file, not the key");
         }
         if (Files.isDirectory(file)) {
             throw new IOException(file + " is a directory, not a key file");
@@ -106,11 +115,16 @@ public final class BackupKeys {
     }
 
     private static BackupKeys parse(String text, String origin, Path file) throws IOException {
+        // A file may be half written. A variable or a pipe gives no other text later.
+        Function<String, IOException> failure =
+                file != null && Files.isRegularFile(file)
+                        ? IOException::new
+                        : WrongSettingException::new;
         List<Key> keys = new ArrayList<>();
         for (String written : COMMENT.matcher(text).replaceAll("").split("[\\s\\h,]+", -1)) {
             String word = EditedLines.strip(written);
             if (word.startsWith(KEY_START + "PQ-") || word.startsWith("AGE-PLUGIN-")) {
-                throw new IOException(
+                throw failure.apply(
                         origin
                                 + " has a post-quantum key or a plugin's key of age. Zabra takes"
                                 + " only X25519 keys, which 'zabra backup-key' makes");
@@ -120,7 +134,7 @@ public final class BackupKeys {
                 keys.add(
                         key(word)
                                 .orElseThrow(() ->
-                                        new IOException(
+                                        failure.apply(
                                                 origin
                                                         + ": entry "
                                                         + number
@@ -131,7 +145,7 @@ public final class BackupKeys {
             }
         }
         if (keys.isEmpty()) {
-            throw new IOException(
+            throw failure.apply(
                     origin
                             + (text.contains(KEY_START)
                                     ? " has its key in a comment. Put the key on a line of its own"

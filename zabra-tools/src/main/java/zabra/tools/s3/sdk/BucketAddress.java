@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 import software.amazon.awssdk.services.sts.endpoints.StsEndpointProvider;
+import zabra.tools.settings.WrongSettingException;
 
 /** Finds the addresses of a bucket and of its STS, with the SDK's rules. It sends no request. */
 final class BucketAddress {
@@ -35,7 +36,7 @@ final class BucketAddress {
                         .or(() -> profile.get("region").filter(name -> name.matches(REGION)));
         // A forgotten endpoint alone must not send a backup to somebody's bucket at AWS.
         if (named.isEmpty() && found.filter(name -> name.matches("[a-z0-9-]+")).isEmpty()) {
-            throw new IOException(
+            throw files.lacks(
                     "S3 needs the environment variable AWS_ENDPOINT_URL, or AWS_REGION for AWS"
                             + " itself");
         }
@@ -84,7 +85,7 @@ final class BucketAddress {
         if (inHost.orElse(false)
                 && (named.filter(Endpoint::isAddress).isPresent()
                         || !bucket.matches("[a-z0-9.-]+"))) {
-            throw new IOException(
+            throw new WrongSettingException(
                     "ZABRA_S3_ADDRESSING=host needs a host name in the endpoint, and a bucket with"
                             + " only small letters, digits and . -");
         }
@@ -120,7 +121,7 @@ final class BucketAddress {
         return variables
                 .endpoint("AWS_ENDPOINT_URL")
                 .orElseThrow(() ->
-                        new IOException(
+                        new WrongSettingException(
                                 "the store is not at AWS, so a role needs AWS_ENDPOINT_URL_STS"));
     }
 
@@ -131,7 +132,10 @@ final class BucketAddress {
             return Endpoint.parse(
                     "the endpoint", Endpoint.real(result.join().endpointUrl().toUri().toString()));
         } catch (CompletionException e) {
-            throw new IOException("the settings give no address: " + e.getCause().getMessage(), e);
+            throw (IOException)
+                    new WrongSettingException(
+                                    "the settings give no address: " + e.getCause().getMessage())
+                            .initCause(e);
         }
     }
 }

@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Function;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
@@ -26,6 +28,9 @@ final class Call {
     private static final BackoffStrategy PAUSES =
             BackoffStrategy.exponentialDelayWithoutJitter(
                     Duration.ofMillis(125), Duration.ofSeconds(8));
+
+    /** Each client would start threads of its own, and a backup that waits makes many clients. */
+    private static final ScheduledExecutorService TIMER = timer();
 
     private final String name;
     private final Retries retries;
@@ -66,7 +71,16 @@ final class Call {
                         settings.defaultProfileFile(ProfileFile.aggregator().build())
                                 .defaultProfileName("default")
                                 .retryStrategy(strategy)
+                                .scheduledExecutorService(TIMER)
                                 .apiCallAttemptTimeout(attemptTimeout));
+    }
+
+    private static ScheduledExecutorService timer() {
+        var timer =
+                new ScheduledThreadPoolExecutor(
+                        1, Thread.ofPlatform().name("zabra-s3-timer").daemon().factory());
+        timer.setRemoveOnCancelPolicy(true);
+        return timer;
     }
 
     private boolean givesUp(RefreshRetryTokenRequest request) {

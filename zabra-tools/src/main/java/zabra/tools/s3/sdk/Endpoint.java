@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.regions.PartitionMetadata;
 import software.amazon.awssdk.regions.Region;
+import zabra.tools.settings.WrongSettingException;
 
 /**
  * A place on an HTTP server.
@@ -33,7 +34,7 @@ record Endpoint(String scheme, String host, int port, String path) {
                         scheme, parts.group(2).toLowerCase(Locale.ROOT), port, parts.group(4));
             }
         }
-        throw new IOException(name + " must have the form https://HOST[:PORT][/PATH]");
+        throw new WrongSettingException(name + " must have the form https://HOST[:PORT][/PATH]");
     }
 
     /** Takes back what {@link #forSdk} has changed. */

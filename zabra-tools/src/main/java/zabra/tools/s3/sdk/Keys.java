@@ -25,6 +25,7 @@ import software.amazon.awssdk.services.sts.auth.StsAssumeRoleWithWebIdentityCred
 import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRequest;
 import zabra.json.EditedLines;
 import zabra.tools.s3.Retries;
+import zabra.tools.settings.WrongSettingException;
 
 /**
  * Gives the key for each request. The first source that is set up counts. The SDK's own chain would
@@ -84,11 +85,17 @@ final class Keys implements AwsCredentialsProvider {
     private Source choose(Profile profile, BucketAddress store) throws IOException {
         Optional<Path> directory = variables.get("ZABRA_S3_KEY_DIR").map(Path::of);
         if (directory.isPresent() && !mounted(directory.get()).stream().allMatch(String::isBlank)) {
-            return () -> key(directory.get() + ": ", mounted(directory.get()));
+            return () ->
+                    key(
+                            mounted(directory.get()),
+                            text -> new IOException(directory.get() + ": " + text));
         }
         if (variables.first(PARTS.get(0), PARTS.get(1)).isPresent()) {
-            return () ->
-                    key("", PARTS.stream().map(name -> variables.get(name).orElse("")).toList());
+            AwsCredentials key =
+                    key(
+                            PARTS.stream().map(name -> variables.get(name).orElse("")).toList(),
+                            WrongSettingException::new);
+            return () -> key;
         }
         if (variables.get(TOKEN_FILE).isPresent()) {
             return webIdentity(Transport.to(store.sts(), variables));
@@ -117,15 +124,21 @@ final class Keys implements AwsCredentialsProvider {
         // Another store does not know the role of an EC2 machine, and must not get its token.
         if (variables.get("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("true")
                 || (service.isEmpty() && !store.isAws())) {
-            throw new IOException(NO_KEY);
+            throw directory.isPresent()
+                    ? new IOException(directory.get() + " has no key. " + NO_KEY)
+                    : profile.lacks(NO_KEY);
         }
         AwsCredentialsProvider machine =
                 InstanceProfileCredentialsProvider.builder().endpoint(service.orElse(null)).build();
         return () ->
                 ask(
-                        NO_KEY + ". The role of the machine",
+                        "the role of the machine",
                         machine,
-                        reason("the metadata service gives no key"));
+                        reason("the metadata service gives no key")
+                                .andThen(text ->
+                                        text
+                                                + ". If the machine has no role, S3 needs another"
+                                                + " key (docs/s3.md)"));
     }
 
     /** The files of a Kubernetes secret, read until they do not change meanwhile. */
@@ -148,15 +161,16 @@ final class Keys implements AwsCredentialsProvider {
     /**
      * Removes invisible characters around the parts, and refuses what an HTTP header cannot hold.
      */
-    private static AwsCredentials key(String place, List<String> parts) throws IOException {
+    private static AwsCredentials key(List<String> parts, Function<String, IOException> failure)
+            throws IOException {
         String id = EditedLines.strip(parts.get(0));
         String secret = EditedLines.strip(parts.get(1));
         String token = EditedLines.strip(parts.get(2));
         if (id.isEmpty() || secret.isEmpty()) {
-            throw new IOException(place + "the key has no " + PARTS.get(id.isEmpty() ? 0 : 1));
+            throw failure.apply("the key has no " + PARTS.get(id.isEmpty() ? 0 : 1));
         }
         if ((id + token).chars().anyMatch(Character::isISOControl)) {
-            throw new IOException(place + "the key's ID or session token contains a line break");
+            throw failure.apply("the key's ID or session token contains a line break");
         }
         return token.isEmpty()
                 ? AwsBasicCredentials.create(id, secret)
@@ -203,7 +217,9 @@ final class Keys implements AwsCredentialsProvider {
             AwsCredentials key =
                     new Call(name, retries, retries.limit(), reason)
                             .run(provider::resolveCredentials);
-            return key(name + ": ", List.of(key.accessKeyId(), key.secretAccessKey(), token(key)));
+            return key(
+                    List.of(key.accessKeyId(), key.secretAccessKey(), token(key)),
+                    text -> new IOException(name + ": " + text));
         } catch (ExecutionException e) {
             throw new IOException(name + ": " + reason.apply(e.getCause()));
         }

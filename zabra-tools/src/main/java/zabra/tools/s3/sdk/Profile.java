@@ -11,12 +11,14 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.profiles.ProfileFile;
 import zabra.json.EditedLines;
+import zabra.tools.settings.WrongSettingException;
 
 /** A profile in AWS's files {@code credentials} and {@code config}. It follows their changes. */
 final class Profile {
     private final Optional<String> chosen;
     private final Path credentials;
     private final Path config;
+    private final boolean named;
     private List<String> contents = List.of();
     private Variables settings;
     private AwsCredentialsProvider keys;
@@ -30,10 +32,19 @@ final class Profile {
                         .map(Path::of)
                         .orElse(usual.resolve("credentials"));
         config = variables.get("AWS_CONFIG_FILE").map(Path::of).orElse(usual.resolve("config"));
+        named =
+                variables
+                        .first("AWS_PROFILE", "AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE")
+                        .isPresent();
     }
 
     String name() {
         return chosen.orElse("default");
+    }
+
+    /** The failure for a setting that is nowhere. A file that the user has named may still come. */
+    IOException lacks(String message) {
+        return named ? new IOException(message) : new WrongSettingException(message);
     }
 
     /** With the profile's section {@code services}. Empty if the default profile is absent. */
@@ -95,7 +106,7 @@ final class Profile {
         Optional<String> login =
                 now.first("role_arn", "sso_session", "sso_start_url", "login_session");
         if (login.isPresent()) {
-            throw new IOException(
+            throw new WrongSettingException(
                     "the profile %1$s has %2$s, which Zabra does not support. Use a profile with credential_process = aws configure export-credentials --profile %1$s"
                             .formatted(name(), login.get()));
         }

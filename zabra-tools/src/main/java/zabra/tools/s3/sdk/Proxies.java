@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.peer.access.Network;
+import zabra.tools.settings.WrongSettingException;
 
 /** Chooses a proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. */
 final class Proxies {
@@ -56,7 +57,7 @@ final class Proxies {
         String expected = name.get() + " must have the form http://[USER:PASSWORD@]HOST:PORT";
         Matcher parts = FORM.matcher(variables.get(name.get()).orElseThrow());
         if (!parts.matches() || parts.group().matches("(?i)(?!http:)\\w+://.*")) {
-            throw new IOException(expected);
+            throw new WrongSettingException(expected);
         }
         try {
             Endpoint proxy = Endpoint.parse(name.get(), "http://" + parts.group(3));
@@ -70,7 +71,7 @@ final class Proxies {
             return Optional.of(new Choice(proxy, Optional.of(login)));
         } catch (IOException | IllegalArgumentException e) {
             // The cause could show a part of the password.
-            throw new IOException(expected);
+            throw new WrongSettingException(expected);
         }
     }
 

@@ -3,6 +3,7 @@ package zabra.tools.s3.sdk;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import zabra.tools.settings.WrongSettingException;
 
 /** The environment. White space around a value does not count, and an empty value is absent. */
 record Variables(Map<String, String> all) {
@@ -25,7 +26,7 @@ record Variables(Map<String, String> all) {
     Optional<String> matching(String pattern, String expected, String... names) throws IOException {
         Optional<String> value = get(names);
         if (value.isPresent() && !value.get().matches(pattern)) {
-            throw new IOException(first(names).orElseThrow() + " must be " + expected);
+            throw new WrongSettingException(first(names).orElseThrow() + " must be " + expected);
         }
         return value;
     }

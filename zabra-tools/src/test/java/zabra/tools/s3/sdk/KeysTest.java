@@ -7,10 +7,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.tools.backup.BackupMetrics;
+import zabra.tools.backup.BackupStart;
+import zabra.tools.data.Ticker;
 import zabra.tools.s3.Bucket;
+import zabra.tools.s3.Retries;
 import zabra.tools.s3.sdk.FakeS3.Reply;
+import zabra.tools.settings.WrongSettingException;
 
 final class KeysTest extends WithFakeS3 {
     private static final byte[] BYTES = {1};
@@ -35,6 +45,59 @@ final class KeysTest extends WithFakeS3 {
         assertThatThrownBy(this::open).hasMessage("the key has no AWS_SECRET_ACCESS_KEY");
         assertThat(s3.seen).isEmpty();
         assertThat(pauses).isEmpty();
+    }
+
+    /** An empty value removes the variable, and {@code ~} is an absent file. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, AWS_ROLE_ARN=r",
+        "true, AWS_ACCESS_KEY_ID=id",
+        "true, AWS_ENDPOINT_URL=",
+        "true, AWS_ENDPOINT_URL=s3.test",
+        "true, AWS_REGION=a/b",
+        "true, ZABRA_S3_ADDRESSING=host",
+        "true, AWS_ACCESS_KEY_ID=id AWS_SECRET_ACCESS_KEY=s ZABRA_S3_SSE=yes",
+        "true, AWS_ENDPOINT_URL=http://s3.test HTTP_PROXY=socks5://p.test",
+        "false, ZABRA_S3_KEY_DIR=~",
+        "false, AWS_WEB_IDENTITY_TOKEN_FILE=~",
+        "false, AWS_SHARED_CREDENTIALS_FILE=~",
+        "false, AWS_PROFILE=late",
+        "false, AWS_CONFIG_FILE=~ AWS_ENDPOINT_URL=",
+        "false, AWS_CA_BUNDLE=~ AWS_ENDPOINT_URL=https://s3.test",
+    })
+    void aFileThatMayComeLaterIsNoWrongSetting(boolean wrong, String variables) {
+        for (String variable : variables.replace("~", home + "/late").split(" ", -1)) {
+            String[] parts = variable.split("=", 2);
+            environment.put(parts[0], parts[1]);
+        }
+        assertThatThrownBy(this::open)
+                .isInstanceOf(IOException.class)
+                .matches(e -> e instanceof WrongSettingException == wrong);
+    }
+
+    @Test
+    void aBackupWaitsForStsAndStartsNoMoreThreadsMeanwhile() throws Exception {
+        s3.key = OF_ROLE;
+        s3.fixed.put("/", new Reply(503, ""));
+        file("AWS_WEB_IDENTITY_TOKEN_FILE", "pod.token");
+        List<String> said = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        Ticker ticker =
+                () -> {
+                    if (failures.size() == 3) {
+                        answerAsSts(FAR);
+                    }
+                };
+        Retries few = new Retries(Duration.ZERO, () -> now, _ -> Duration.ZERO, notes::add);
+
+        BackupStart.waiting(ticker, new BackupMetrics(() -> now, failures::add), said::add)
+                .get(() -> Bucket.open("b", environment, few))
+                .put("k", BYTES);
+
+        assertThat(failures).hasSize(3);
+        assertThat(said).singleElement().asString().contains("cannot begin yet", "503");
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("sdk-ScheduledExecutor"));
     }
 
     @Test
@@ -80,6 +143,7 @@ final class KeysTest extends WithFakeS3 {
 
         Files.writeString(output, "role-secret");
         assertThatThrownBy(this::open)
+                .isNotInstanceOf(WrongSettingException.class)
                 .hasMessage(
                         "the profile default: its key, its role or its credential_process does not"
                                 + " work");
@@ -189,7 +253,10 @@ final class KeysTest extends WithFakeS3 {
                     .isEqualTo("imds-token");
 
             s3.fixed.put(roles, new Reply(404, ""));
-            assertThatThrownBy(this::open).hasMessageStartingWith("S3 needs a key.");
+            assertThatThrownBy(this::open)
+                    .isNotInstanceOf(WrongSettingException.class)
+                    .hasMessageStartingWith("the role of the machine: ")
+                    .hasMessageNotContaining("AWS_ACCESS_KEY_ID");
             assertThat(pauses).isEmpty();
 
             // The store is not AWS, so a forgotten key must not lead to its metadata service.
