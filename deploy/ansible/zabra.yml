@@ -163,9 +163,10 @@
             owner: root
             group: zookeeper
             mode: "0640"
+            # The service's user cannot read the new file yet, and the old file has other lines. So no lines are compared.
             validate: >-
               systemd-run --quiet --pipe --collect --uid=zookeeper --property=EnvironmentFile=%s
-              /usr/lib/zabra/bin/launcher/backup-service --dry-run
+              /usr/lib/zabra/bin/launcher/backup-service /dev/null --dry-run
           register: settings
         - name: Start the backup
           ansible.builtin.systemd:
