@@ -39,10 +39,6 @@ record Failures(Transport where, String region, Supplier<List<String>> secrets) 
             ". The store or a proxy may limit the size of a request. A backup uploads objects of"
                     + " about 8 MiB, so allow 16 MiB";
 
-    private static final String PROXY_ADVICE =
-            ". The proxy takes no connection. Check HTTPS_PROXY and HTTP_PROXY, or add the host to"
-                    + " NO_PROXY";
-
     /** Java's words for a connection that the server closes during an upload. */
     private static final Pattern CUT_UPLOAD =
             Pattern.compile("Error writing (request body )?to server");
@@ -120,7 +116,13 @@ record Failures(Transport where, String region, Supplier<List<String>> secrets) 
         return where
                 + ": "
                 + printable(String.valueOf(reason))
-                + (unconnected && where.proxy().isPresent() ? PROXY_ADVICE : "");
+                + where.proxy()
+                        .filter(_ -> unconnected)
+                        .map(proxy ->
+                                ". The proxy takes no connection. Check "
+                                        + proxy.variable()
+                                        + ", or add the host to NO_PROXY")
+                        .orElse("");
     }
 
     private String printable(String reason) {

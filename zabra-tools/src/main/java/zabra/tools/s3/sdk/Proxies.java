@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
 import zabra.peer.access.Network;
 import zabra.tools.settings.WrongSettingException;
 
-/** Chooses a proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. */
+/**
+ * Chooses a proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, in both
+ * spellings.
+ */
 final class Proxies {
     private static final Pattern FORM =
             Pattern.compile("(?i)(?:http://)?(?:([^:/]*)(?::(.*))?@)?([^@/]+)/?");
@@ -31,9 +34,10 @@ final class Proxies {
     /**
      * A proxy.
      *
+     * @param variable the one that names the proxy
      * @param login empty if it needs none
      */
-    record Choice(Endpoint proxy, Optional<Login> login) {
+    record Choice(String variable, Endpoint proxy, Optional<Login> login) {
         HttpURLConnection open(URL url) throws IOException {
             InetSocketAddress address =
                     InetSocketAddress.createUnresolved(proxy.host(), proxy.port());
@@ -44,14 +48,22 @@ final class Proxies {
         }
     }
 
-    /** Empty if the variables name no proxy for this server. Java's properties then apply. */
+    /** Whether no proxy may be used for this server, not even that of Java's properties. */
+    static boolean isDirect(Endpoint server, Variables variables) {
+        String exceptions =
+                LOOPBACK
+                        + variables.get("no_proxy").orElse("")
+                        + ","
+                        + variables.get("NO_PROXY").orElse("");
+        return Arrays.stream(exceptions.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
+                .anyMatch(entry -> matches(entry, server));
+    }
+
+    /** Empty if the variables name no proxy for this server. */
     static Optional<Choice> choose(Endpoint server, Variables variables) throws IOException {
         String lower = server.scheme() + "_proxy";
         Optional<String> name = variables.first(lower, lower.toUpperCase(Locale.ROOT));
-        String exceptions = LOOPBACK + variables.get("no_proxy", "NO_PROXY").orElse("");
-        if (name.isEmpty()
-                || Arrays.stream(exceptions.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
-                        .anyMatch(entry -> matches(entry, server))) {
+        if (name.isEmpty() || isDirect(server, variables)) {
             return Optional.empty();
         }
         String expected = name.get() + " must have the form http://[USER:PASSWORD@]HOST:PORT";
@@ -62,13 +74,13 @@ final class Proxies {
         try {
             Endpoint proxy = Endpoint.parse(name.get(), "http://" + parts.group(3));
             if (parts.group(1) == null) {
-                return Optional.of(new Choice(proxy, Optional.empty()));
+                return Optional.of(new Choice(name.get(), proxy, Optional.empty()));
             }
             // Java sends no password for a tunnel unless this is set before its first request.
             System.getProperties().putIfAbsent(NOT_FOR_TUNNELS, "");
             String password = parts.group(2) == null ? "" : decode(parts.group(2));
             Login login = new Login(decode(parts.group(1)), password);
-            return Optional.of(new Choice(proxy, Optional.of(login)));
+            return Optional.of(new Choice(name.get(), proxy, Optional.of(login)));
         } catch (IOException | IllegalArgumentException e) {
             // The cause could show a part of the password.
             throw new WrongSettingException(expected);

@@ -3,6 +3,7 @@ package zabra.tools.s3.sdk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
@@ -21,12 +22,14 @@ import zabra.network.tls.TlsContext;
  * ranges of addresses in {@code NO_PROXY}.
  *
  * @param tls empty to trust Java's authorities
+ * @param direct without a proxy, whether Java's properties may not name one either
  * @param timeout how long the server may be silent, and how long a request for keys may take
  */
 record Transport(
         Endpoint endpoint,
         Optional<SSLSocketFactory> tls,
         Optional<Proxies.Choice> proxy,
+        boolean direct,
         Duration timeout) {
     private static final int CONNECT_MILLIS = 5_000;
 
@@ -38,7 +41,11 @@ record Transport(
             tls = Optional.of(TlsContext.anonymous(Optional.of(authorities)).getSocketFactory());
         }
         return new Transport(
-                server, tls, Proxies.choose(server, variables), Duration.ofSeconds(30));
+                server,
+                tls,
+                Proxies.choose(server, variables),
+                Proxies.isDirect(server, variables),
+                Duration.ofSeconds(30));
     }
 
     SdkHttpClient client() {
@@ -52,7 +59,10 @@ record Transport(
             HttpURLConnection connection =
                     proxy.isPresent()
                             ? proxy.get().open(url)
-                            : (HttpURLConnection) url.openConnection();
+                            : (HttpURLConnection)
+                                    (direct
+                                            ? url.openConnection(Proxy.NO_PROXY)
+                                            : url.openConnection());
             if (connection instanceof HttpsURLConnection secure) {
                 tls.ifPresent(secure::setSSLSocketFactory);
                 HttpClient.acceptUnderscore(secure);

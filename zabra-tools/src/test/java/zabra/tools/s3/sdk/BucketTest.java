@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -245,7 +246,25 @@ final class BucketTest extends WithFakeS3 {
         environment.put("HTTP_PROXY", "http://127.0.0.1:" + OwnPorts.next());
         Bucket bucket = open();
         assertThatThrownBy(() -> bucket.put("k", BYTES))
-                .hasMessageContainingAll("through the proxy", "HTTP_PROXY", "NO_PROXY");
+                .hasMessageContainingAll("through the proxy", "Check HTTP_PROXY,", "NO_PROXY");
+
+        environment.put("http_proxy", environment.get("HTTP_PROXY"));
+        assertThatThrownBy(() -> open().put("k", BYTES)).hasMessageContaining("Check http_proxy,");
+    }
+
+    @Test
+    void anExceptionAlsoHoldsAgainstTheProxyOfJava() throws IOException {
+        environment.put("NO_PROXY", "127.0.0.1");
+        try (FakeS3 proxy = new FakeS3()) {
+            System.setProperty("http.proxyHost", "127.0.0.1");
+            System.setProperty("http.proxyPort", proxy.url().replaceFirst(".*:", ""));
+            System.setProperty("http.nonProxyHosts", "");
+            open().put("k", BYTES);
+            assertThat(proxy.seen).isEmpty();
+        } finally {
+            Stream.of("http.proxyHost", "http.proxyPort", "http.nonProxyHosts")
+                    .forEach(System::clearProperty);
+        }
     }
 
     /** It sends no request. */

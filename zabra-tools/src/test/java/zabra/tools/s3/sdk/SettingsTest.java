@@ -151,6 +151,8 @@ http://localhost   | HTTP_PROXY=p.test                                |
 http://[::1]       | HTTP_PROXY=p.test                                |
 http://s.test      | HTTP_PROXY=p.test NO_PROXY=*                     |
 http://a.s.test    | HTTP_PROXY=p.test no_proxy=x,.s.test             |
+http://s.test      | HTTP_PROXY=p.test no_proxy=x NO_PROXY=s.test     |
+http://s.test      | http_proxy=p.test no_proxy=s.test NO_PROXY=x     |
 http://a.s.test:90 | HTTP_PROXY=p.test NO_PROXY=s.test:90             |
 http://a.s.test    | HTTP_PROXY=p.test NO_PROXY=s.test:90             | http://p.test
 http://as.test     | HTTP_PROXY=p.test NO_PROXY=s.test,               | http://p.test

@@ -45,7 +45,7 @@ final class TransportTest {
         Profile profile = new Profile(variables);
         BucketAddress address = new BucketAddress(variables, profile, _ -> {});
         Transport transport =
-                new Transport(address.of("b"), Optional.empty(), Optional.empty(), timeout);
+                new Transport(address.of("b"), Optional.empty(), Optional.empty(), true, timeout);
         return new SdkBucket(
                 "b",
                 new Route(transport, "r"),
