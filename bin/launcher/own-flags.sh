@@ -133,6 +133,8 @@ command_flags() {
         # They are done before the full compiler would have been of use.
         *) flags+=(-XX:TieredStopAtLevel=1) ;;
     esac
+    # A backup outlives updates of Java. These replace the file through which the JVM would start programs, and may move Java.
+    [ "$1" != backup ] || flags+=(-Djdk.lang.Process.launchMechanism=FORK "-Dzabra.launcher=$home/bin/zabra")
     # A command runs most of its code only a few hundred times, and to compile that code costs more than it saves.
     [[ ${flags[*]} != *TieredStopAtLevel* ]] || flags+=(-XX:CompileThresholdScaling=10)
 }

@@ -106,6 +106,14 @@ final class LauncherTest {
     }
 
     @Test
+    void aBackupCanStartProgramsAfterAnUpdateOfJava() throws Exception {
+        assertThat(run("backup", "--to=store", "data").lines())
+                .contains(
+                        "-Djdk.lang.Process.launchMechanism=FORK",
+                        "-Dzabra.launcher=" + home + "/bin/zabra");
+    }
+
+    @Test
     void aCommandNeedsNoFileForJps() throws Exception {
         assertThat(run("export").lines()).contains("-XX:+PerfDisableSharedMem");
         assertThat(server()).doesNotContain("-XX:+PerfDisableSharedMem");

@@ -98,21 +98,24 @@ final class ContinuousOptions {
         Consumer<String> notes = notes(report);
         HttpPortOptions metrics = metricsPort(report);
         String supervise = once || dryRun ? null : System.getenv(Supervisor.VARIABLE);
+        boolean supervised = Supervisor.CHILD.equals(supervise);
+        if (!supervised) {
+            // This line also reads the time zones, whose file an update of Java may remove.
+            notes.accept(
+                    key.namesKey()
+                            ? "The backup is encrypted"
+                            : "The backup is not encrypted, because it has no key");
+        }
         if ("true".equals(supervise)) {
             new Supervisor(sameCommand(), InstantSource.system(), report.out()::println, notes)
                     .run(metrics, Thread::sleep);
             return;
         }
-        boolean supervised = Supervisor.CHILD.equals(supervise);
         if (supervised) {
             Supervisor.endWithSupervisor();
         }
         Optional<Duration> period = period(report);
         checkOptions(report);
-        notes.accept(
-                key.namesKey()
-                        ? "The backup is encrypted"
-                        : "The backup is not encrypted, because it has no key");
         BackupMetrics counts =
                 new BackupMetrics(
                         InstantSource.system(), supervised ? report.out()::println : _ -> {});
@@ -264,12 +267,17 @@ final class ContinuousOptions {
         };
     }
 
-    /** The command line of this process. */
+    /** This command again. {@code bin/zabra} finds a Java that has moved. An image has no shell. */
     private List<String> sameCommand() {
         List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), "zabra.cli.Main"));
+        String launcher = System.getProperty("zabra.launcher");
+        if (launcher != null) {
+            words.add(launcher);
+        } else {
+            words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+            words.addAll(List.of("-cp", System.getProperty("java.class.path"), "zabra.cli.Main"));
+        }
         words.addAll(spec.commandLine().getParent().getParseResult().originalArgs());
         return words;
     }
