@@ -58,14 +58,15 @@ groups:
         keep_firing_for: 3m
         annotations:
           summary: 'The other servers could not take the clients of one server. Run zabra status.'
+      # An ensemble that has lost its only backup with a machine looks like one that never had a backup.
       - alert: ZabraBackupBehind
         expr: >-
           max without (instance, pod) (max_over_time(finding{job="zabra"}[1d]))
-          and on (namespace, id) finding{job="zabra", id="backup-old"}
+          and on (namespace, id) finding{job="zabra", id=~"backup-old|backup-none"}
         for: 2m
         keep_firing_for: 3m
         annotations:
-          summary: 'No server has a recent backup. Read the log of the backup.'
+          summary: 'No server has a recent backup. Start the backup, or read its log. If you need none, accept the finding backup-none.'
       - alert: ZabraNeedsAttention
         expr: >-
           max without (instance, pod) (max_over_time(finding{job="zabra"}[1d]))

@@ -36,12 +36,11 @@ final class AlertsTest {
 
     /** These findings describe a choice, or what a caller has seen. They page nobody. */
     private static final String SILENT =
-            "sync-off backup-none ensemble-fragile server-alone ensemble-zone ensemble-versions"
-                + " ensemble-memory tree-open purge-off tls-off administrator-none disk-unguarded"
-                + " join-open reconfig-off ensemble-down ensemble-members-unknown"
-                + " ensemble-quorum-unknown ensemble-failover-unknown server-unasked"
-                + " server-details-unknown backup-store-unknown ensemble-zone-unknown"
-                + " setting-ignored server-read-crowd";
+            "sync-off ensemble-fragile server-alone ensemble-zone ensemble-versions ensemble-memory"
+                + " tree-open purge-off tls-off administrator-none disk-unguarded join-open"
+                + " reconfig-off ensemble-down ensemble-members-unknown ensemble-quorum-unknown"
+                + " ensemble-failover-unknown server-unasked server-details-unknown"
+                + " backup-store-unknown ensemble-zone-unknown setting-ignored server-read-crowd";
 
     private static final String PLAIN = "chart/zabra/files/alerts.yaml";
 
@@ -77,7 +76,7 @@ final class AlertsTest {
                 LEADS + "1 restart-fails|ZabraHiddenFault:warning",
                 LEADS + "1 restart-unknown|ZabraRestartUntested:unknown",
                 LEADS + "0 backup-old|ZabraBackupBehind:warning",
-                LEADS + "0 backup-none|",
+                LEADS + "0 backup-none|ZabraBackupBehind:warning",
                 LEADS + "1 server-digest|ZabraDataDiffers:warning",
                 LEADS + "1 server-damaged, 1 damage_unrepaired 0|ZabraDamagedFiles:warning",
                 LEADS
@@ -100,13 +99,6 @@ final class AlertsTest {
             })
     void firesWhereItShould(String series, String alerts) throws Exception {
         check(RULES, file(List.of(firing(series, alerts))));
-    }
-
-    @Test
-    void aChartWithABackupAlsoMissesTheFirstOne() throws Exception {
-        check(
-                RULES + "backup: {to: 's3://b'}\n",
-                file(List.of(firing(LEADS + "0 backup-none", "ZabraBackupBehind:warning"))));
     }
 
     @Test
