@@ -1,2 +1,5 @@
 /** Tells a wrong setting from a failure that may pass. */
+@NullMarked
 package zabra.tools.settings;
+
+import org.jspecify.annotations.NullMarked;
