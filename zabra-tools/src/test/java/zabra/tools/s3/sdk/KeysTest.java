@@ -72,7 +72,7 @@ final class KeysTest extends WithFakeS3 {
         }
         assertThatThrownBy(this::open)
                 .isInstanceOf(IOException.class)
-                .matches(e -> e instanceof WrongSettingException == wrong);
+                .matches(e -> (e instanceof WrongSettingException) == wrong);
     }
 
     @Test
