@@ -2,15 +2,21 @@ package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.cli.UndoServer.Value;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
+import zabra.fixtures.OwnPorts;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.Zxid;
@@ -168,5 +174,80 @@ final class PrintedUndoTest extends UndoFixture {
         assertThat(data("")).isEqualTo("bad");
         undo(0, moment + refusal.replaceFirst("(?s).*( --only \\S+).*", "$1"));
         assertThat(server.value(root)).isEqualTo(secret);
+    }
+
+    @Test
+    void theConsolesCommandFindsASeparateLogDirectory(@TempDir Path other) throws Exception {
+        int port = OwnPorts.next();
+        try (UndoServer own =
+                new UndoServer(
+                        other, "dataLogDir=" + other.resolve("log"), "console.port=" + port)) {
+            ZabraClient client = own.connect();
+            create(client, "", "/a");
+            Map<String, Value> before = own.tree(root);
+            delete(client, "/a", "");
+            String answer = new ConsoleCaller(port).call("history", "{'path':'" + root + "'}");
+            own.paste(answer.replaceFirst(".*?'command':'([^']*).*", "$1"));
+            assertThat(own.tree(root)).isEqualTo(before);
+        }
+    }
+
+    /** The numbers of the files with this prefix, the oldest first. */
+    private static List<Long> zxids(Path files, String prefix) throws IOException {
+        try (Stream<Path> all = Files.list(files)) {
+            return all.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches(prefix + "\\.\\p{XDigit}+"))
+                    .map(name -> Long.parseLong(name.substring(prefix.length() + 1), 16))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Test
+    void theAdviceForFilesWithAGapPutsTheSubtreeBack(@TempDir Path other) throws Exception {
+        try (UndoServer own = new UndoServer(other, "snapCount=10")) {
+            ZabraClient client = own.connect();
+            create(client, "", "/a");
+            Map<String, Value> before = own.tree(root);
+            delete(client, "/a", "");
+            Path files = other.resolve("data/version-2");
+            int gap = zxids(files, "log").size() + 1;
+            while (zxids(files, "log").size() < gap + 3) {
+                client.set("/", null, -1).await();
+            }
+            Files.delete(files.resolve("log." + Long.toHexString(zxids(files, "log").get(gap))));
+
+            String command = "undo " + root + " ~/zoo.cfg --yes";
+            String refusal = own.run(1, command).err();
+            own.run(0, command + refusal.replaceFirst("(?s).*( --at \\S+).*", "$1"));
+            assertThat(own.tree(root)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void theAdviceForFilesThatBeginLateTakesBackTheirPart(@TempDir Path other) throws Exception {
+        try (UndoServer own = new UndoServer(other, "snapCount=10")) {
+            ZabraClient client = own.connect();
+            create(client, "", "/early", "/late");
+            ZabraClient script = own.connect();
+            delete(script, "/early");
+            long early = script.exists(root).await().orElseThrow().pzxid();
+            Path files = other.resolve("data/version-2");
+            while (zxids(files, "snapshot").stream().noneMatch(zxid -> zxid > early)) {
+                client.set("/", null, -1).await();
+            }
+            for (long zxid : zxids(files, "snapshot")) {
+                if (zxid <= early) {
+                    Files.delete(files.resolve("snapshot." + Long.toHexString(zxid)));
+                }
+            }
+            delete(script, "/late");
+
+            String command =
+                    "undo %s ~/zoo.cfg --yes --session 0x%x".formatted(root, script.sessionId());
+            String refusal = own.run(1, command).err();
+            own.run(0, command + refusal.replaceFirst("(?s).*( --since \\S+).*", "$1"));
+            assertThat(own.tree(root)).containsOnlyKeys(root, root + "/late");
+        }
     }
 }

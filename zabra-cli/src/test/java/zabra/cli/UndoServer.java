@@ -30,16 +30,20 @@ final class UndoServer implements AutoCloseable {
     private final List<ZabraClient> clients = new ArrayList<>();
     private final ZabraClient reader;
 
-    UndoServer(Path home) throws Exception {
+    UndoServer(Path home, String... settings) throws Exception {
         this.home = home;
         server =
                 TestServer.start(
                         home.resolve("data"),
-                        "admin.enableServer=false",
-                        "keeper.extensions=true",
-                        "enforceQuota=true",
-                        "preAllocSize=64",
-                        "forceSync=no");
+                        Stream.concat(
+                                        Stream.of(
+                                                "admin.enableServer=false",
+                                                "keeper.extensions=true",
+                                                "enforceQuota=true",
+                                                "preAllocSize=64",
+                                                "forceSync=no"),
+                                        Stream.of(settings))
+                                .toArray(String[]::new));
         Files.writeString(home.resolve("zoo.cfg"), "dataDir=" + home.resolve("data"));
         reader = connect();
     }

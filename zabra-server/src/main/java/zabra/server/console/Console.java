@@ -85,7 +85,8 @@ public final class Console implements AutoCloseable {
         addTreeCalls(new TreeApi(browser));
         pages.add("delete-subtree", Access.WRITE, new SubtreeDelete(browser)::step);
         HistoryApi history =
-                new HistoryApi(browser, config.get(), members.ownId(), administrators, clock);
+                new HistoryApi(
+                        browser, config.get().dirs(), members.ownId(), administrators, clock);
         pages.add("history", Access.READ, history::piece);
         pages.add("history-end", Access.READ, (_, request) -> history.end(request));
         new LoadApi(dispatcher, status).addTo(pages);

@@ -19,7 +19,6 @@ import zabra.peer.port.Clock;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
 import zabra.server.config.DataDirs;
-import zabra.server.config.ServerConfig;
 import zabra.server.console.HistoryPiece.Position;
 import zabra.server.console.HistoryPiece.Question;
 import zabra.server.data.history.Change;
@@ -31,6 +30,7 @@ import zabra.storage.LogCursor;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.storage.StoredHistory.DataFile;
+import zabra.tree.acl.Acls;
 
 /**
  * Sends the history of a znode to the page in pieces, the newest first. It reads this server's
@@ -63,13 +63,13 @@ final class HistoryApi {
 
     HistoryApi(
             TreeBrowser browser,
-            ServerConfig config,
+            DataDirs dirs,
             long serverId,
             Predicate<UserSession> administrators,
             Clock clock) {
         this.browser = browser;
-        dirs = config.dirs();
-        commands = UndoCommands.of(config);
+        this.dirs = dirs;
+        commands = new UndoCommands(dirs);
         this.administrators = administrators;
         this.clock = clock;
         this.serverId = serverId;
@@ -239,9 +239,22 @@ final class HistoryApi {
                         pace::step);
         return rows.stream()
                 .map(row -> {
-                    List<SessionRecord> known = clients.getOrDefault(row.session(), List.of());
+                    List<SessionRecord> known =
+                            clients.getOrDefault(row.session(), List.of()).stream()
+                                    .map(HistoryApi::withOrigin)
+                                    .toList();
                     return json(question, row).put("who", Change.who(row.session(), known));
                 })
                 .toList();
+    }
+
+    /** The console and the local socket have the port 0. */
+    private static SessionRecord withOrigin(SessionRecord client) {
+        boolean isLocal =
+                client.identities().stream()
+                        .anyMatch(identity -> identity.startsWith(Acls.LOCAL_SCHEME + ":"));
+        String address =
+                client.address().replaceFirst(":0$", isLocal ? " (local command)" : " (console)");
+        return new SessionRecord(client.session(), client.time(), address, client.identities());
     }
 }

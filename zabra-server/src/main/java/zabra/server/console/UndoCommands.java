@@ -1,31 +1,16 @@
 package zabra.server.console;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
-import zabra.server.config.ServerConfig;
 import zabra.server.data.history.Change;
 import zabra.server.data.history.ShellLine;
 
 /**
- * Writes the command that takes back a change of a history.
- *
- * @param place tells the command this server's files, from any directory
+ * Writes the command that takes back a change of a history. The command names the directories,
+ * because a server may have no zoo.cfg, or a flag may replace a line of that file.
  */
-record UndoCommands(Path place) {
-    /** A flag or a variable may have replaced the dataDir of the zoo.cfg. */
-    static UndoCommands of(ServerConfig config) {
-        DataDirs dirs = config.dirs();
-        boolean hasOwnLogDir = !dirs.logFiles().equals(dirs.snapshotFiles());
-        return new UndoCommands(
-                config.origin()
-                        .file()
-                        .filter(_ -> hasOwnLogDir && config.origin().isRepeatable())
-                        .orElse(dirs.data())
-                        .toAbsolutePath());
-    }
-
+record UndoCommands(DataDirs dirs) {
     /** An undo never writes an ephemeral, and knows no value in the middle of a multi. */
     Optional<String> forChange(String path, HistoryRow row) {
         boolean deletes = row.kind() == Change.Kind.DELETE;
@@ -33,7 +18,10 @@ record UndoCommands(Path place) {
             return Optional.empty();
         }
         String zxid = Zxid.toString(row.zxid());
-        ShellLine line = new ShellLine("undo").add(path, place);
+        ShellLine line = new ShellLine("undo").add(path, dirs.data().toAbsolutePath());
+        if (!dirs.log().equals(dirs.data())) {
+            line.add("--log", dirs.log().toAbsolutePath());
+        }
         if (!deletes) {
             String part = row.kind() == Change.Kind.ACL ? "acl" : "data";
             line.add("--at", "before:" + zxid, "--only", part, "--overwrite", "--values");

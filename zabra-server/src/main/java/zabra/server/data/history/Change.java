@@ -9,7 +9,6 @@ import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.server.telemetry.audit.SessionRecord;
-import zabra.tree.acl.Acls;
 
 /**
  * One effect of a transaction. A multi has several, and so has the end of a session with
@@ -87,7 +86,7 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
                 + clients.stream()
                         .filter(client -> !logsInLater(client, clients))
                         .map(client ->
-                                origin(client)
+                                client.address()
                                         + (client.identities().isEmpty()
                                                 ? ""
                                                 : " as "
@@ -95,14 +94,6 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
                                                                 " and ", client.identities())))
                         .distinct()
                         .collect(Collectors.joining(", "));
-    }
-
-    /** The console and the local socket have the port 0. */
-    private static String origin(SessionRecord client) {
-        boolean isLocal =
-                client.identities().stream()
-                        .anyMatch(identity -> identity.startsWith(Acls.LOCAL_SCHEME + ":"));
-        return client.address().replaceFirst(":0$", isLocal ? " (local command)" : " (console)");
     }
 
     private static boolean logsInLater(SessionRecord client, List<SessionRecord> all) {
