@@ -173,7 +173,7 @@ final class RecoveryPageTest extends ThreeServers {
             assertThat(undo("change")).contains("- good", "+ worse");
             client.set("/app/config", "worst".getBytes(UTF_8), -1).await();
             set("ZXID", find("(\\w+) set /app/config .* by session", history));
-            assertThat(undo("one-change")).contains("- worst", "+ good");
+            assertThat(undo("alone")).contains("- worst", "+ good");
             type("undo.md", 1, "copy");
             client.sync("/").await();
             assertThat(client.get("/copy/config").await().data()).asString(UTF_8).isEqualTo("good");
