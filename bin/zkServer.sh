@@ -179,6 +179,8 @@ start() {
     address
     [ -z "$port" ] || is_open || free=yes
     old_bytes=$(wc -c <"$log")
+    # Without this variable, the server is no part of a command under `zabra lock`.
+    unset ZABRA_LOCK_MARKS
     # All of the log is in files that take turns; this one would grow for ever.
     ZOO_LOG_DIR=$ZOO_LOG_DIR ZABRA_CONSOLE_LEVEL=${ZABRA_CONSOLE_LEVEL:-WARN} \
         nohup "$ZOOBINDIR/zabra" server "$config" >>"$log" 2>&1 </dev/null &

@@ -165,6 +165,19 @@ output_flags() {
     done
 }
 
+# caller_flags COMMAND: lock and watch run the user's command, which must get what it would get from their caller.
+caller_flags() {
+    local file descriptors=
+    # The JVM would raise the limit of open files, and would start programs through a file that an update of Java replaces.
+    flags+=(-XX:-MaxFDLimit -Djdk.lang.Process.launchMechanism=FORK)
+    [ "$1" = lock ] || return 0
+    # Bash reads its script from 255. The descriptor of the listing itself no longer exists.
+    for file in /dev/fd/*; do
+        [[ $file == */255 || ! -e $file ]] || descriptors+=" ${file##*/}"
+    done
+    flags+=("-Dzabra.caller.descriptors=$descriptors" "-Dzabra.caller.traps=$(trap -p QUIT PIPE)")
+}
+
 # own_flags COMMAND ARGUMENT...
 own_flags() {
     local flag natives
@@ -185,6 +198,7 @@ own_flags() {
         flags+=("-Dorg.xerial.snappy.lib.path=$home/native")
     fi
     command_flags "$@"
+    [[ $1 != lock && $1 != watch ]] || caller_flags "$1"
     # A server's standard output is its log.
     [[ $1 == server && -z $checking ]] || output_flags
     # Not for dev: its servers get its flags.

@@ -1,6 +1,7 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,18 +40,22 @@ final class LockCommandTest {
     private static final String NEEDS_PROC = "only Linux shows a process whose parent has ended";
 
     /**
-     * Prints three ids: of a child without an environment, of an orphan, and of the shell. Only the
-     * shell notices SIGTERM, and none ends by it.
+     * Prints three ids: of a child, of an orphan without an environment in a session of its own,
+     * and of the shell. Only the shell notices SIGTERM, and none ends by it.
      */
     private static final String STUBBORN =
             """
             trap '' TERM
-            env -i sleep 300 & child=$!
-            orphan=$(sleep 300 >/dev/null & echo $!)
+            sleep 300 & child=$!
+            orphan=$(env -i setsid sleep 300 >/dev/null & echo $!)
             trap 'echo >>terms' TERM
             echo $child $orphan $$
             while kill -0 $child 2>/dev/null; do wait; done
             """;
+
+    /** Prints the arguments of the watchdog and of zabra lock. */
+    private static final String COMMAND_LINES =
+            "cat /proc/$PPID/cmdline /proc/$(cut -d' ' -f4 /proc/$PPID/stat)/cmdline";
 
     @TempDir Path home;
 
@@ -160,7 +165,7 @@ final class LockCommandTest {
         List<Acl> owned = List.of(new Acl(Acl.ALL, new Id("auth", "")));
         client.create("/locks", null, CreateMode.PERSISTENT, owned).await();
         List<String> words = new ArrayList<>(List.of(option.split(" ", -1)));
-        words.addAll(List.of("--", "sh", "-c", "cat /proc/$PPID/cmdline; env"));
+        words.addAll(List.of("--", "sh", "-c", COMMAND_LINES + "; env"));
         Run run = lock(words.toArray(String[]::new)).end();
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out())
@@ -180,13 +185,7 @@ final class LockCommandTest {
     void aHiddenArgumentArrivesUnchanged(String secret) throws Exception {
         List<String> words =
                 new ArrayList<>(
-                        List.of(
-                                "--",
-                                "sh",
-                                "-c",
-                                "echo \"$*\"; cat /proc/$PPID/cmdline",
-                                "sh",
-                                "***"));
+                        List.of("--", "sh", "-c", "echo \"$*\"; " + COMMAND_LINES, "sh", "***"));
         words.addAll(List.of(secret.split(" ", -1)));
         assertThat(lock(words.toArray(String[]::new)).end().out())
                 .startsWith("*** " + secret + "\n")
@@ -289,18 +288,134 @@ final class LockCommandTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
-    void whatTheCommandLeavesBehindEndsBeforeTheRelease() throws Exception {
-        RunningCommand command =
-                lock("--session-timeout=8s", "--", "sh", "-c", "trap '' TERM; sleep 300 & echo $!");
-        String orphan = command.line();
+    void aWorkerThatDoesNotEndIsAFailureAndAServiceSurvives() throws Exception {
+        String job =
+                """
+                exec 3>&1 >/dev/null 2>&1
+                trap '' TERM
+                env -i sleep 300 3>&- & echo $! >&3
+                nohup sleep 60 3>&- & first=$!
+                setsid sleep 60 3>&- & echo $first $! >&3
+                """;
+        List<String> words =
+                List.of(
+                        "lock",
+                        LOCK,
+                        "-s",
+                        address(),
+                        "--session-timeout=8s",
+                        "--",
+                        "sh",
+                        "-c",
+                        job);
+        commands.add(new RunningCommand(home, Map.of(), List.of("env", "--default-signal"), words));
+        RunningCommand command = commands.getLast();
+        String worker = command.line();
+        String services = command.line();
         new Lock(client, LOCK).acquire();
-        assertThat(running(orphan)).isEmpty();
-        assertThat(command.end())
-                .isEqualTo(
-                        new Run(
-                                0,
-                                "",
-                                "warning: stopped 1 process that the command had left running\n"));
+        assertThat(running(worker)).isEmpty();
+        Run run = command.end();
+        assertThat(kill(services)).hasSize(2);
+        assertThat(run.code()).isEqualTo(77);
+        assertThat(run.err())
+                .contains(
+                        "warning: these services go on without the lock: sleep[",
+                        "zabra: the command has left sleep[" + worker + "] running",
+                        "env -u ZABRA_LOCK_MARKS");
+    }
+
+    /** Returns those that were running. */
+    private static List<String> kill(String ids) {
+        List<String> running = running(ids);
+        for (String id : running) {
+            ProcessHandle.of(Long.parseLong(id)).ifPresent(ProcessHandle::destroyForcibly);
+        }
+        return running;
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
+    void aServiceWithoutTheMarkSurvivesALostLock() throws Exception {
+        String job = "env -u ZABRA_LOCK_MARKS sh -c 'echo $$; exec sleep 60 >&- 2>&-' & wait";
+        RunningCommand command = lock("--", "sh", "-c", job);
+        String service = command.line();
+        client.delete(LOCK + "/" + awaitTickets(1).getFirst(), -1).await();
+        assertThat(command.exitCode()).isEqualTo(76);
+        assertThat(kill(service)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILL", "STOP"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
+    void allProcessesEndAlsoWithoutTheWatchdog(String signal) throws Exception {
+        String job = STUBBORN.replace("echo $child", "kill -" + signal + " $PPID; echo $child");
+        RunningCommand command = lock("--session-timeout=8s", "--", "sh", "-c", job);
+        String ids = command.line();
+        if (signal.equals("STOP")) {
+            server.close();
+        }
+        assertThat(command.exitCode()).isEqualTo(76);
+        assertThat(kill(ids)).isEmpty();
+    }
+
+    /** A pipe without a writer blocks its reader, as the environment of a stuck process does. */
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
+    void aStuckProcessDelaysNoSignal() throws Exception {
+        List<String> unshare = List.of("unshare", "--map-root-user", "--mount");
+        Process trial = new ProcessBuilder("sh", "-c", String.join(" ", unshare) + " true").start();
+        assumeThat(trial.waitFor()).as("needs root, who may make namespaces").isZero();
+        String job =
+                "mkfifo pipe; sleep 300 & mount --bind pipe /proc/$!/environ || exit; echo $!;"
+                        + STUBBORN;
+        List<String> words =
+                List.of(
+                        "lock",
+                        LOCK,
+                        "-s",
+                        address(),
+                        "--session-timeout=8s",
+                        "--",
+                        "sh",
+                        "-c",
+                        job);
+        commands.add(new RunningCommand(home, Map.of(), unshare, words));
+        RunningCommand command = commands.getLast();
+        String ids = command.line() + " " + command.line();
+        command.signal("KILL");
+        new Lock(client, LOCK).acquire();
+        assertThat(kill(ids)).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the test knows the files of a JDK for Linux")
+    void aWaiterAndAWatchOutliveTheirJava() throws Exception {
+        Path java = home.resolve("java");
+        // The JVM looks for its other files beside the real place of these two.
+        String copy =
+                "cp -rs \"$0/\" java; for f in bin/java lib/libjli.so lib/server/libjvm.so; do"
+                        + " cp --remove-destination \"$0/$f\" java/$f; done";
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-c", copy, System.getProperty("java.home"));
+        assertThat(builder.directory(home.toFile()).start().waitFor()).isZero();
+        Map<String, String> variables = Map.of("ZABRA_JAVA_HOME", java.toString());
+        Grant held = new Lock(client, LOCK).acquire();
+        RunningCommand waiter = lock(variables, "--", "echo", "ran");
+        List<String> words = List.of("watch", "/b", "--once", "-s", address(), "--", "echo", "ran");
+        commands.add(new RunningCommand(home, variables, words));
+        RunningCommand watch = commands.getLast();
+        assertThat(watch.errorLine()).isEqualTo("Watching /b");
+        awaitTickets(2);
+        assertThat(new ProcessBuilder("rm", "-r", java.toString()).start().waitFor()).isZero();
+        held.close();
+        client.create(
+                        "/b",
+                        null,
+                        CreateMode.PERSISTENT,
+                        List.of(new Acl(Acl.ALL, new Id("world", "anyone"))))
+                .await();
+        assertThat(waiter.end()).isEqualTo(new Run(0, "ran\n", ""));
+        assertThat(watch.end()).isEqualTo(new Run(0, "created /b\nran\n", ""));
     }
 
     @Test
@@ -312,7 +427,6 @@ final class LockCommandTest {
         server.close();
         Run run = command.end();
         assertThat(run.code()).isEqualTo(76);
-        // On a busy machine the watchdog may send SIGKILL first, and say so.
         assertThat(run.err())
                 .contains("zabra: lost the lock /locks/a: the servers have not confirmed");
         assertThat(running(ids)).isEmpty();

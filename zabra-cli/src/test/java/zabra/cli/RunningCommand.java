@@ -22,11 +22,19 @@ final class RunningCommand implements AutoCloseable {
     /** Installs the script in {@code home}, and starts it with only these further variables. */
     RunningCommand(Path home, Map<String, String> variables, List<String> words)
             throws IOException {
+        this(home, variables, List.of(), words);
+    }
+
+    /** The same, with a program that gets the script and the words as its last arguments. */
+    RunningCommand(
+            Path home, Map<String, String> variables, List<String> caller, List<String> words)
+            throws IOException {
         if (Files.notExists(home.resolve("lib"))) {
             Scripts.install(home, "zabra");
             Files.createDirectory(home.resolve("lib"));
         }
-        List<String> line = new ArrayList<>(List.of(home.resolve("bin/zabra").toString()));
+        List<String> line = new ArrayList<>(caller);
+        line.add(home.resolve("bin/zabra").toString());
         line.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(line).directory(home.toFile());
         builder.environment().clear();

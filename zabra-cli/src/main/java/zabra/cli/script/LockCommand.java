@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,6 +33,7 @@ import zabra.tools.script.UserCommand;
             "69:the command did not run: no server answered, or a server refused the lock",
             "75:the command did not run: the lock was not free within --wait",
             "76:the lock was lost, and the command was stopped",
+            "77:the command has succeeded, but has left processes that had to be stopped",
             "126:the command cannot be run",
             "127:the command was not found"
         },
@@ -47,7 +47,7 @@ public final class LockCommand extends ScriptCommand {
     private static final int UNAVAILABLE = 69;
     private static final int NOT_FREE = 75;
     private static final int LOST = 76;
-    private static final int SIGNALLED = 128;
+    private static final int KILLED = 77;
 
     @Parameters(
             index = "1..*",
@@ -91,37 +91,34 @@ public final class LockCommand extends ScriptCommand {
         LockedCommand locked =
                 new LockedCommand(path, userCommand(words).orElseThrow(), report::warn);
         connection.announce();
-        AtomicInteger signal = new AtomicInteger();
-        try (var _ =
-                new StopSignals(number -> {
-                    signal.set(number);
-                    // The command has got Ctrl-C from the terminal, and may want to go on.
-                    if (number != StopSignals.INT
-                            || !locked.isStarted()
-                            || !StopSignals.isInForeground()) {
-                        locked.terminate();
-                    }
-                })) {
-            return new Connections(connection)
-                    .runLasting(
-                            sessionTimeout,
-                            (_, _) -> {},
-                            client -> exitCode(locked.run(client, wait)));
+        StopSignals signals = new StopSignals(locked);
+        try (signals) {
+            return signals.end(
+                    new Connections(connection)
+                            .runLasting(
+                                    sessionTimeout,
+                                    (_, _) -> {},
+                                    client -> exitCode(locked.run(client, wait))));
         } catch (UserCommand.StartException e) {
             return fail(e);
         } catch (IOException e) {
             return fail("zabra: ", Failure.of(e), UNAVAILABLE);
         } catch (InterruptedException e) {
-            if (signal.get() == 0) {
+            if (!signals.hasReceivedOne()) {
                 throw e;
             }
-            return SIGNALLED + signal.get();
+            return signals.end(0);
         }
     }
 
     private int exitCode(End end) {
         return switch (end) {
             case End.Exited(int code) -> code;
+            case End.Killed(int code, String message) ->
+                    fail(
+                            "zabra: ",
+                            new Failure("FAILED", path, message),
+                            code == 0 ? KILLED : code);
             case End.NotAcquired() ->
                     fail(
                             "zabra: ",

@@ -1,39 +1,114 @@
 package zabra.cli.script;
 
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.IntConsumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jline.utils.Signals;
-import zabra.cli.terminal.TerminalWriter;
-import zabra.storage.Processes;
+import org.jspecify.annotations.Nullable;
+import zabra.tools.script.LockedCommand;
+import zabra.tools.script.LockedCommand.Stage;
+import zabra.tools.script.Posix;
 
-/** Handles the signals that would end the JVM, until {@link #close}. */
+/**
+ * Handles the signals that would end the JVM, until {@link #close}. A terminal or systemd signals
+ * all processes, and then the command must not get a second signal. An idle shell beside the
+ * command shows that case, because it ends.
+ */
 final class StopSignals implements AutoCloseable {
-    static final int INT = 2;
+    private static final int SIGNALLED = 128;
+    private static final long SAME_SIGNAL_MILLIS = 500;
+    private static final Map<String, Integer> NUMBERS =
+            Map.of("HUP", Posix.SIGHUP, "INT", Posix.SIGINT, "TERM", Posix.SIGTERM);
 
-    private static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", INT, "TERM", 15);
-
+    private final LockedCommand locked;
     private final Map<String, Object> previous = new HashMap<>();
+    private final long previousQuit;
+    private @Nullable Process idleShell;
+    private boolean closed;
+    private volatile int received;
 
-    /** {@code handler} gets the number of each signal. */
-    StopSignals(IntConsumer handler) {
-        NUMBERS.forEach((name, number) ->
-                previous.put(name, Signals.register(name, () -> handler.accept(number))));
+    /** Whether a signal has come before the command's start or after its end. */
+    private volatile boolean isCutShort;
+
+    StopSignals(LockedCommand locked) {
+        this.locked = locked;
+        startIdleShell();
+        NUMBERS.forEach(
+                (name, number) -> previous.put(name, Signals.register(name, () -> handle(number))));
+        // The JVM would print its threads into the command's output.
+        previousQuit = Posix.callForAddress("signal", Posix.SIGQUIT, Posix.SIG_IGN);
     }
 
-    /** Whether Ctrl-C reaches this process, and so also its children. */
-    static boolean isInForeground() {
-        String stat = Processes.read(Processes.SELF, "stat");
-        if (stat.isEmpty()) {
-            return TerminalWriter.isTerminal(1);
+    private synchronized void startIdleShell() {
+        idleShell = null;
+        if (closed) {
+            return;
         }
-        // The fields after the name: state, parent, group, session, terminal, foreground group.
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return fields[2].equals(fields[5]);
+        try {
+            idleShell =
+                    new ProcessBuilder("/bin/sh", "-c", "read line")
+                            .redirectError(Redirect.DISCARD)
+                            .start();
+            var later =
+                    CompletableFuture.delayedExecutor(SAME_SIGNAL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = idleShell.onExit().thenRunAsync(this::startIdleShell, later);
+        } catch (IOException ignored) {
+            // Then each signal is passed on.
+        }
+    }
+
+    private void handle(int number) {
+        Stage stage = locked.stage();
+        received = number;
+        if (stage != Stage.RUNNING) {
+            isCutShort = true;
+        }
+        if (stage == Stage.NOT_STARTED || !hasReachedAll()) {
+            locked.terminate();
+        }
+    }
+
+    private boolean hasReachedAll() {
+        Process shell;
+        synchronized (this) {
+            shell = idleShell;
+        }
+        try {
+            return shell != null && shell.waitFor(SAME_SIGNAL_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            return false;
+        }
+    }
+
+    boolean hasReceivedOne() {
+        return received != 0;
+    }
+
+    /**
+     * Ends this process by the signal that has ended the work, because a shell's loop and systemd
+     * tell that from an exit code. Otherwise returns the exit code.
+     */
+    int end(int code) {
+        int signal = isCutShort && code == 0 ? received : code - SIGNALLED;
+        if (!hasReceivedOne() || !NUMBERS.containsValue(signal)) {
+            return code;
+        }
+        Posix.call("signal", signal, Posix.SIG_DFL);
+        Posix.call("raise", signal);
+        // The first process of a container survives that.
+        return SIGNALLED + signal;
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
+        if (idleShell != null) {
+            idleShell.destroy();
+        }
         previous.forEach(Signals::unregister);
+        Posix.call("signal", Posix.SIGQUIT, previousQuit);
     }
 }

@@ -1,20 +1,20 @@
 package zabra.tools.script;
 
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.client.recipes.Grant;
 import zabra.client.recipes.Lock;
 import zabra.protocol.ErrorCode;
+import zabra.tools.script.MessageSocket.Kind;
+import zabra.tools.script.MessageSocket.Message;
 
 /**
  * Runs one command under a lock, and stops its processes before the grant ends. One thread creates
@@ -28,6 +28,9 @@ public final class LockedCommand {
         /** The command has ended under the lock. */
         record Exited(int code) implements End {}
 
+        /** The command has ended under the lock, and has left processes that did not end. */
+        record Killed(int code, String message) implements End {}
+
         /** The time for the wait has passed. */
         record NotAcquired() implements End {}
 
@@ -35,13 +38,20 @@ public final class LockedCommand {
         record Lost(String message) implements End {}
     }
 
+    /** How far a run has come. */
+    public enum Stage {
+        NOT_STARTED,
+        RUNNING,
+        /** Only the processes that the command has left still run. */
+        COMMAND_ENDED
+    }
+
     private final String path;
     private final UserCommand command;
     private final Consumer<String> warnings;
-    private final String mark = UUID.randomUUID().toString();
-    private final CommandProcesses processes = new CommandProcesses(mark);
     private final Thread runner = Thread.currentThread();
-    private boolean started;
+    private volatile Stage stage = Stage.NOT_STARTED;
+    private @Nullable WatchdogProcess running;
 
     public LockedCommand(String path, UserCommand command, Consumer<String> warnings) {
         this.path = path;
@@ -56,16 +66,16 @@ public final class LockedCommand {
      */
     public End run(ZabraClient client, Duration wait) throws IOException, InterruptedException {
         long beginNanos = System.nanoTime();
-        try (Watchdog watchdog = Watchdog.start(mark)) {
+        try (WatchdogProcess watchdog = new WatchdogProcess()) {
             // Connects first, because a wait of zero would end before the connection exists.
             client.exists(path).await();
+            if (watchdog.inbox.take().kind() != Kind.READY) {
+                throw new IOException(WatchdogProcess.ADVICE);
+            }
             Optional<Grant> grant = acquire(client, wait, beginNanos);
-            End end =
-                    grant.isEmpty()
-                            ? new End.NotAcquired()
-                            : new Hold(grant.get(), client.sessionTimeout(), watchdog).run();
-            watchdog.dismiss();
-            return end;
+            return grant.isEmpty()
+                    ? new End.NotAcquired()
+                    : new Hold(grant.get(), client.sessionTimeout(), watchdog).run();
         }
     }
 
@@ -88,152 +98,143 @@ public final class LockedCommand {
     }
 
     /**
-     * Ends the wait, or sends SIGTERM to the command. The lock stays until the command has ended.
+     * Ends the wait, or sends SIGTERM to the command's processes. The lock stays until they have
+     * ended.
      */
     public synchronized void terminate() {
-        if (started) {
-            processes.terminate();
-        } else {
+        if (running == null) {
             runner.interrupt();
+        } else {
+            running.send(Message.of(Kind.TERMINATE));
         }
     }
 
-    /** Whether the command has been started. */
-    public synchronized boolean isStarted() {
-        return started;
+    public Stage stage() {
+        return stage;
     }
 
-    private synchronized Process start(Grant grant) throws IOException, InterruptedException {
+    private synchronized void start(Grant grant, WatchdogProcess watchdog)
+            throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        String outerMarks = System.getenv().getOrDefault(CommandProcesses.MARKS, "");
-        Process process =
-                command.start(
-                        Map.of(
-                                "ZABRA_LOCK_PATH",
-                                path,
-                                "ZABRA_LOCK_TOKEN",
-                                Long.toString(grant.fencingNumber()),
-                                CommandProcesses.MARKS,
-                                (outerMarks + " " + mark).strip()),
-                        Redirect.INHERIT);
-        processes.add(process.toHandle());
-        started = true;
-        return process;
+        String token = Long.toString(grant.fencingNumber());
+        String marks = System.getenv().getOrDefault(CommandProcesses.MARKS, "") + " " + token;
+        Map<String, String> variables =
+                Map.of(
+                        CommandProcesses.PATH,
+                        path,
+                        "ZABRA_LOCK_TOKEN",
+                        token,
+                        CommandProcesses.MARKS,
+                        marks.strip());
+        watchdog.send(
+                new Message(Kind.WORDS, command.words().stream().map(UserCommand::bytes).toList()));
+        watchdog.send(new Message(Kind.START, UserCommand.environment(variables)));
+        running = watchdog;
     }
 
     /**
-     * Runs the command under a grant. Each renewal lets the grant last for about half of the
-     * session timeout. The command gets SIGTERM when a sixth of that timeout is left, and SIGKILL
-     * when a 24th is left.
+     * Tells the watchdog how long a grant lasts. Each renewal lets the grant last for about half of
+     * the session timeout. The command gets SIGKILL when a 24th of that timeout is left.
      */
     private final class Hold {
         private final Grant grant;
-        private final Watchdog watchdog;
+        private final WatchdogProcess watchdog;
         private final CompletableFuture<String> loss = new CompletableFuture<>();
+        private final long timeoutNanos;
         private final long marginNanos;
-        private final long graceNanos;
-        private long pid;
-        private long killNanos;
+        private long killNanos = System.nanoTime();
 
-        Hold(Grant grant, Duration sessionTimeout, Watchdog watchdog) {
+        Hold(Grant grant, Duration sessionTimeout, WatchdogProcess watchdog) {
             this.grant = grant;
             this.watchdog = watchdog;
-            marginNanos = sessionTimeout.toNanos() / 24;
-            graceNanos = sessionTimeout.toNanos() / 8;
-            killNanos = latestKillNanos();
+            timeoutNanos = sessionTimeout.toNanos();
+            marginNanos = timeoutNanos / 24;
             grant.onLost(loss::complete);
         }
 
         End run() throws IOException, InterruptedException {
-            tellWatchdog();
-            if (!renew()) {
-                return new End.Lost(reason() + ". The command did not run");
-            }
-            Process process = start(grant);
-            pid = process.pid();
-            tellWatchdog();
-            boolean hasEnded = false;
-            while (renew()) {
-                if (hasEnded) {
-                    return endChildren() ? new End.Exited(process.exitValue()) : stop();
+            try (CommandProcesses processes = new CommandProcesses(watchdog.pid)) {
+                if (!grant.isHeld()) {
+                    return lost("The command did not run");
                 }
-                hasEnded = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                renew();
+                start(grant, watchdog);
+                while (renew()) {
+                    Message next = watchdog.inbox.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    End end = next == null ? null : handle(next, processes);
+                    if (end != null) {
+                        return end;
+                    }
+                }
+                Posix.call("kill", watchdog.pid, Posix.SIGKILL);
+                return lost(stopWithoutWatchdog(processes));
             }
-            return stop();
         }
 
-        /** Stops what the command has left behind. Returns whether the lock has lasted. */
-        private boolean endChildren() throws InterruptedException {
-            int count = processes.terminate();
-            if (count == 0) {
-                return true;
-            }
-            long graceEndNanos = System.nanoTime() + graceNanos;
-            for (List<ProcessHandle> left = processes.find();
-                    !left.isEmpty();
-                    left = processes.find()) {
-                if (!renew()) {
-                    return false;
-                }
-                if (System.nanoTime() - graceEndNanos >= 0) {
-                    left.forEach(ProcessHandle::destroyForcibly);
-                }
-                Thread.sleep(POLL_MILLIS);
-            }
-            warnings.accept(
-                    "stopped %d %s that the command had left running"
-                            .formatted(count, count == 1 ? "process" : "processes"));
-            return true;
-        }
-
-        /** Reads the clock first, so a pause between the two readings makes the result earlier. */
-        private long latestKillNanos() {
-            return System.nanoTime() + grant.remaining().toNanos() - marginNanos;
-        }
-
-        /** Moves the deadlines. Returns false if the command must stop. */
+        /** Moves the deadline. Returns false if the watchdog has missed the deadline. */
         private boolean renew() {
-            // After a pause the watchdog may have acted, even if the grant has been renewed since.
-            boolean wasInTime = isInTime();
-            long latest = latestKillNanos();
-            boolean hasMoved = Math.abs(latest - killNanos) > marginNanos / 4;
-            if (hasMoved) {
-                killNanos = latest;
-            }
-            if (!wasInTime || !isInTime() || !watchdog.isAlive()) {
-                return false;
-            }
-            if (hasMoved) {
-                tellWatchdog();
-            }
-            return true;
-        }
-
-        private boolean isInTime() {
-            return killNanos - System.nanoTime() > graceNanos;
-        }
-
-        /** The watchdog acts later than this process, so that the command gets only one SIGTERM. */
-        private void tellWatchdog() {
-            watchdog.send(new Watchdog.Order(pid, killNanos - graceNanos + marginNanos, killNanos));
-        }
-
-        private End stop() throws InterruptedException {
+            // Reads the clock first, so a pause between the two readings makes the result earlier.
             long now = System.nanoTime();
-            long kill = now + Math.clamp(killNanos - now, 0, graceNanos);
-            boolean lostWatchdog = !watchdog.isAlive() && grant.isHeld() && isInTime();
-            watchdog.send(new Watchdog.Order(pid, kill + marginNanos / 2, kill + marginNanos / 2));
-            List<ProcessHandle> left = processes.stop(kill);
-            return new End.Lost(
-                    (lostWatchdog ? "the watchdog has ended" : reason())
-                            + ". "
-                            + CommandProcesses.describeStop(left));
+            long remaining = grant.remaining().toNanos();
+            long latest =
+                    remaining > 0
+                            ? now + remaining - marginNanos
+                            : now + Math.min(0, killNanos - now);
+            if (Math.abs(latest - killNanos) > marginNanos / 4) {
+                killNanos = latest;
+                watchdog.send(Message.of(Kind.DEADLINE, timeoutNanos, killNanos));
+            }
+            return now - killNanos < marginNanos / 2 || !watchdog.inbox.isEmpty();
         }
 
-        private String reason() {
-            return loss.getNow("the servers have not confirmed the session in time");
+        private @Nullable End handle(Message message, CommandProcesses processes)
+                throws IOException, InterruptedException {
+            switch (message.kind()) {
+                case NOT_STARTED -> throw command.failure((int) message.number(0));
+                case STARTED -> {
+                    processes.setCommand(message.number(0));
+                    stage = Stage.RUNNING;
+                }
+                case WAITING -> {
+                    processes.setCommand(0);
+                    stage = Stage.COMMAND_ENDED;
+                }
+                case WARNING -> warnings.accept(message.values().getFirst());
+                case EXITED, KILLED -> {
+                    int code = (int) message.number(0);
+                    if (!grant.isHeld()) {
+                        return lost("The command has ended");
+                    }
+                    return message.kind() == Kind.EXITED
+                            ? new End.Exited(code)
+                            : new End.Killed(code, message.values().getLast());
+                }
+                case STOPPED -> {
+                    return lost(message.values().getFirst());
+                }
+                case CLOSED -> {
+                    loss.complete("the watchdog has ended");
+                    return lost(stopWithoutWatchdog(processes));
+                }
+                default -> throw new IllegalStateException("not a report: " + message.kind());
+            }
+            return null;
+        }
+
+        /** Linux passes the children of the watchdog to this process. */
+        private String stopWithoutWatchdog(CommandProcesses processes) throws InterruptedException {
+            Thread.ofPlatform().daemon().start(() -> processes.reap(_ -> {}));
+            long now = System.nanoTime();
+            return processes.stop(
+                    now + Math.min(killNanos - now, Watchdog.graceNanos(timeoutNanos)),
+                    Watchdog.STOPPED);
+        }
+
+        private End lost(String result) {
+            String reason = loss.getNow("the servers have not confirmed the session in time");
+            return new End.Lost(reason + ". " + result);
         }
     }
 }

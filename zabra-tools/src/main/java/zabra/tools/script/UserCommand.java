@@ -2,6 +2,9 @@ package zabra.tools.script;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,9 +19,8 @@ public record UserCommand(List<String> words) {
     private static final String COPY = "ZABRA_CALLER_";
 
     private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_]\\w*");
-    private static final Pattern SYSTEM_ERROR =
-            Pattern.compile("error(?:=|: )(\\d+),? \\(?([^)]*)");
-    private static final String NO_SUCH_FILE = "2";
+    private static final Pattern SYSTEM_ERROR = Pattern.compile("error(?:=|: )(\\d+)");
+    private static final int NO_SUCH_FILE = 2;
 
     /** The program cannot be started. */
     public static final class StartException extends IOException {
@@ -26,8 +28,8 @@ public record UserCommand(List<String> words) {
 
         private final boolean isMissing;
 
-        private StartException(String message, boolean isMissing, IOException cause) {
-            super(message, cause);
+        private StartException(String program, String reason, boolean isMissing) {
+            super("cannot run " + program + ": " + reason);
             this.isMissing = isMissing;
         }
 
@@ -46,15 +48,33 @@ public record UserCommand(List<String> words) {
             return builder.start();
         } catch (IOException e) {
             Matcher error = SYSTEM_ERROR.matcher(String.valueOf(e.getCause()));
-            boolean isKnown = error.find();
-            throw new StartException(
-                    "cannot run "
-                            + words.getFirst()
-                            + ": "
-                            + (isKnown ? error.group(2) : e.getMessage()),
-                    isKnown && error.group(1).equals(NO_SUCH_FILE),
-                    e);
+            throw error.find()
+                    ? failure(Integer.parseInt(error.group(1)))
+                    : new StartException(words.getFirst(), String.valueOf(e.getMessage()), false);
         }
+    }
+
+    /** The exception for the number of a system's error. */
+    StartException failure(int error) {
+        return new StartException(words.getFirst(), Posix.errorText(error), error == NO_SUCH_FILE);
+    }
+
+    /** The user's variables and these further ones, for {@link Posix#spawn}. */
+    static List<String> environment(Map<String, String> variables) {
+        Map<String, String> all = new LinkedHashMap<>();
+        for (String variable : Posix.environment()) {
+            String[] parts = variable.split("=", 2);
+            all.putIfAbsent(parts[0], parts.length == 2 ? parts[1] : "");
+        }
+        restore(all);
+        variables.forEach((name, value) -> all.put(name, bytes(value)));
+        return all.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
+    }
+
+    /** Encodes a text as the arguments of this process were encoded, for {@link Posix#spawn}. */
+    static String bytes(String text) {
+        Charset locale = Charset.forName(System.getProperty("sun.jnu.encoding"));
+        return new String(text.getBytes(locale), StandardCharsets.ISO_8859_1);
     }
 
     /**

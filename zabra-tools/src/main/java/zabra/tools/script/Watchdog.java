@@ -1,156 +1,206 @@
 package zabra.tools.script;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.File;
-import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import zabra.storage.Processes;
+import zabra.tools.script.MessageSocket.Kind;
+import zabra.tools.script.MessageSocket.Message;
 
 /**
- * A second process, which stops the command if {@code zabra lock} is killed or suspended. It reads
- * deadlines from a pipe, and acts when the pipe closes or the last deadline passes.
+ * The process between {@code zabra lock} and the command. It starts the command, waits for all of
+ * the command's processes, and stops them when the last deadline comes or {@code zabra lock} ends.
  */
-final class Watchdog implements AutoCloseable {
-    private static final int READY = 1;
+final class Watchdog {
+    static final String STOPPED = "The command was stopped";
 
-    /** Keeps the signals for the terminal and the process group away from the watchdog. */
-    private static final String DETACHED =
-            "trap '' HUP INT QUIT TERM TSTP TTOU;"
-                    + " ! command -v setsid >/dev/null || exec setsid \"$@\"; exec \"$@\"";
+    private static final int ENOEXEC = 8;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final List<String> SMALL_JVM =
-            List.of(
-                    "-Xrs",
-                    "-Xmx64m",
-                    "-Xms4m",
-                    "-Xlog:disable",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:-UsePerfData");
+    private final MessageSocket socket;
+    private final List<Integer> descriptors;
+    private final List<Integer> defaultSignals = new ArrayList<>();
+    private final BlockingQueue<Message> inbox = new LinkedBlockingQueue<>();
+    private final CommandProcesses processes = new CommandProcesses(0);
+    private List<String> words = List.of();
+    private long timeoutNanos;
+    private long killNanos;
 
-    /**
-     * When to send SIGTERM and SIGKILL. The times are those of {@link System#nanoTime}, whose clock
-     * all processes of a machine share.
-     *
-     * @param pid of the command; 0 before its start
-     */
-    record Order(long pid, long termNanos, long killNanos) {}
-
-    private final Process process;
-    private final DataOutputStream orders;
-
-    private Watchdog(Process process) {
-        this.process = process;
-        orders = new DataOutputStream(process.getOutputStream());
-    }
-
-    /** Starts the process for the command with this mark, and waits until it is ready. */
-    static Watchdog start(String mark) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", DETACHED, "sh");
-        builder.command().add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        builder.command().addAll(SMALL_JVM);
-        String classPath = jarOf(Watchdog.class) + File.pathSeparator + jarOf(Processes.class);
-        builder.command().addAll(List.of("-cp", classPath, Watchdog.class.getName(), mark));
-        List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")
-                .forEach(builder.environment()::remove);
-        Watchdog watchdog = new Watchdog(builder.redirectError(Redirect.INHERIT).start());
-        if (watchdog.process.getInputStream().read() != READY) {
-            watchdog.dismiss();
-            throw new IOException(
-                    "cannot start the watchdog of the command. Check the limits for memory and"
-                            + " processes");
-        }
-        return watchdog;
-    }
-
-    private static String jarOf(Class<?> type) throws IOException {
-        try {
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
-        }
-    }
-
-    /** Replaces the last order. */
-    void send(Order order) {
-        try {
-            orders.writeLong(order.pid());
-            orders.writeLong(order.termNanos());
-            orders.writeLong(order.killNanos());
-            orders.flush();
-        } catch (IOException ended) {
-            // The caller learns this from isAlive.
-            process.destroyForcibly();
-        }
-    }
-
-    boolean isAlive() {
-        return process.isAlive();
-    }
-
-    /** Ends the watchdog, because nothing of the command runs any more. */
-    void dismiss() {
-        process.destroyForcibly();
-    }
-
-    /** Makes the watchdog stop the command, unless it was dismissed. */
-    @Override
-    public void close() {
-        try {
-            orders.close();
-        } catch (IOException ended) {
-            dismiss();
-        }
-    }
-
-    /** The watchdog's process. The argument is the mark. */
+    /** The arguments are the socket, the caller's descriptors, and the caller's traps. */
     public static void main(String[] args) throws InterruptedException {
-        CommandProcesses processes = new CommandProcesses(args[0]);
-        BlockingQueue<Order> received = new LinkedBlockingQueue<>();
-        Thread.ofPlatform().daemon().start(() -> receive(processes, received));
-        // Searches once, so that a watchdog that cannot search fails before the command starts.
-        processes.find();
-        System.out.write(READY);
-        System.out.flush();
-        Order last = received.take();
-        for (Order next = last;
-                next != null;
-                next = received.poll(last.termNanos() - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-            last = next;
+        new Watchdog(args).run();
+    }
+
+    private Watchdog(String[] args) {
+        socket = new MessageSocket(Integer.parseInt(args[0]));
+        descriptors = descriptors(args[1]);
+        for (int signal : List.of(Posix.SIGHUP, Posix.SIGINT, Posix.SIGTERM)) {
+            if (Posix.callForAddress("signal", signal, Posix.SIG_IGN) != Posix.SIG_IGN) {
+                defaultSignals.add(signal);
+            }
         }
-        boolean wasRunning = processes.terminate() > 0;
-        List<ProcessHandle> left = processes.killAt(last.killNanos());
-        if (wasRunning) {
-            System.err.println(
-                    "zabra: zabra lock has ended or stands still. "
-                            + CommandProcesses.describeStop(left));
+        // The first JVM has replaced what the caller chose for these two.
+        ignore(Posix.SIGQUIT, args[2].contains("QUIT"));
+        ignore(Posix.SIGPIPE, args[2].contains("PIPE"));
+    }
+
+    static List<Integer> descriptors(String numbers) {
+        return Arrays.stream(numbers.split(" ", -1))
+                .filter(number -> !number.isEmpty())
+                .map(Integer::valueOf)
+                .toList();
+    }
+
+    private void ignore(int signal, boolean alsoInTheCommand) {
+        Posix.call("signal", signal, Posix.SIG_IGN);
+        if (!alsoInTheCommand) {
+            defaultSignals.add(signal);
         }
     }
 
-    private static void receive(CommandProcesses processes, BlockingQueue<Order> received) {
-        DataInputStream in = new DataInputStream(System.in);
-        Order last = new Order(0, System.nanoTime(), System.nanoTime());
-        try {
-            while (true) {
-                Order next = new Order(in.readLong(), in.readLong(), in.readLong());
-                if (next.pid() != last.pid()) {
-                    ProcessHandle.of(next.pid()).ifPresent(processes::add);
-                }
-                last = next;
-                received.add(next);
+    private void run() throws InterruptedException {
+        Thread.ofPlatform().daemon().start(() -> socket.receive(inbox::add));
+        socket.send(Message.of(Kind.READY));
+        Message order = inbox.take();
+        for (; order.kind() != Kind.START; order = inbox.take()) {
+            if (order.kind() == Kind.CLOSED) {
+                return;
             }
-        } catch (IOException closed) {
-            long now = System.nanoTime();
-            long early = Math.max(0, last.termNanos() - now);
-            received.add(new Order(last.pid(), now, last.killNanos() - early));
+            obey(order);
         }
+        socket.send(
+                nanosToSigterm() > 0
+                        ? runCommand(order.values())
+                        : Message.of(Kind.STOPPED, "The command did not run"));
+    }
+
+    private void obey(Message order) throws InterruptedException {
+        switch (order.kind()) {
+            case WORDS -> words = order.values();
+            case DEADLINE -> {
+                timeoutNanos = order.number(0);
+                killNanos = order.number(1);
+            }
+            case TERMINATE -> processes.terminate();
+            default -> throw new IllegalStateException("not an order: " + order.kind());
+        }
+    }
+
+    /** The time from SIGTERM to SIGKILL. */
+    static long graceNanos(long timeoutNanos) {
+        return timeoutNanos / 8;
+    }
+
+    private long nanosToSigterm() {
+        return killNanos - graceNanos(timeoutNanos) - System.nanoTime();
+    }
+
+    private Message runCommand(List<String> environment) throws InterruptedException {
+        int pid = Posix.spawn(words, environment, descriptors, defaultSignals);
+        if (pid == -ENOEXEC) {
+            // A shell runs a script that does not name its interpreter.
+            List<String> line = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\"", "sh"));
+            line.addAll(words);
+            pid = Posix.spawn(line, environment, descriptors, defaultSignals);
+        }
+        if (pid < 0) {
+            return Message.of(Kind.NOT_STARTED, -pid);
+        }
+        // The command stays in the caller's process group, whose SIGKILL must not end the watchdog.
+        long session = Posix.call("getsid", 0);
+        Posix.call("setsid");
+        processes.setCommand(pid);
+        socket.send(Message.of(Kind.STARTED, pid));
+        Thread.ofPlatform()
+                .daemon()
+                .start(() -> processes.reap(code -> inbox.add(Message.of(Kind.EXITED, code))));
+        while (true) {
+            Message next = inbox.poll(nanosToSigterm(), TimeUnit.NANOSECONDS);
+            if (next == null || next.kind() == Kind.CLOSED) {
+                return stop(next != null);
+            }
+            if (next.kind() == Kind.EXITED) {
+                return processes.find().isEmpty() ? next : awaitTheRest(next, session);
+            }
+            obey(next);
+        }
+    }
+
+    /** Gives the processes that the command has left one session timeout. */
+    private Message awaitTheRest(Message exit, long session) throws InterruptedException {
+        socket.send(Message.of(Kind.WAITING));
+        long beginNanos = System.nanoTime();
+        boolean hasWarned = false;
+        for (List<Long> left = processes.find(); !left.isEmpty(); left = processes.find()) {
+            long waitedNanos = System.nanoTime() - beginNanos;
+            if (waitedNanos > timeoutNanos) {
+                return endTheRest(exit, left, session);
+            }
+            if (!hasWarned && waitedNanos > timeoutNanos / 3) {
+                hasWarned = true;
+                warn("the command has ended, and the lock waits for ", left);
+            }
+            Message next = inbox.poll(Math.min(POLL_NANOS, nanosToSigterm()), TimeUnit.NANOSECONDS);
+            if (next == null ? nanosToSigterm() <= 0 : next.kind() == Kind.CLOSED) {
+                return stop(next != null);
+            }
+            if (next != null) {
+                obey(next);
+            }
+        }
+        return exit;
+    }
+
+    /** Spares the processes that would also survive a logout, as after setsid or nohup. */
+    private Message endTheRest(Message exit, List<Long> left, long session)
+            throws InterruptedException {
+        List<Long> services =
+                left.stream()
+                        .filter(pid -> Posix.call("getsid", pid) != session || usesNohup(pid))
+                        .toList();
+        if (!services.isEmpty()) {
+            services.forEach(processes::spare);
+            warn("these services go on without the lock: ", services);
+        }
+        List<Long> others = processes.find();
+        if (others.isEmpty()) {
+            return exit;
+        }
+        String names = CommandProcesses.names(others);
+        String result = processes.stop(nextKillNanos(), "Zabra has stopped these processes");
+        return Message.of(
+                Kind.KILLED,
+                exit.number(0),
+                "the command has left "
+                        + names
+                        + " running. "
+                        + result
+                        + ". Let the command wait for a worker, and start a service with: env -u "
+                        + CommandProcesses.MARKS);
+    }
+
+    private boolean usesNohup(long pid) {
+        // The lowest bit stands for SIGHUP.
+        return defaultSignals.contains(Posix.SIGHUP)
+                && Processes.status(pid, "SigIgn").matches(".*[13579bdf]");
+    }
+
+    private void warn(String text, List<Long> pids) {
+        socket.send(Message.of(Kind.WARNING, text + CommandProcesses.names(pids)));
+    }
+
+    private long nextKillNanos() {
+        return killNanos - Math.max(0, nanosToSigterm());
+    }
+
+    private Message stop(boolean isAlone) throws InterruptedException {
+        String result = processes.stop(nextKillNanos(), STOPPED);
+        if (isAlone) {
+            System.err.println("zabra: zabra lock has ended. " + result);
+        }
+        return Message.of(Kind.STOPPED, result);
     }
 }

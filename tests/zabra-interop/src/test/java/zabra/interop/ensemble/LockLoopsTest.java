@@ -61,7 +61,8 @@ final class LockLoopsTest {
             work
             if [ -e stay ] && mv stay stays.$LOOP; then
                 trap '' TERM
-                (while [ -e hold.sh ]; do work; done &)
+                (env -i PATH="$PATH" setsid sh -c "while [ -e hold.sh ]; do
+                    echo $ZABRA_LOCK_TOKEN >>journal; sleep 0.02; done" &)
                 while [ -e hold.sh ]; do sleep 1; done
             fi
             work
