@@ -72,7 +72,11 @@ final class CommandProcesses implements AutoCloseable {
     void reap(IntConsumer exitCode) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment status = arena.allocate(JAVA_INT);
-            for (int pid; (pid = Posix.call("waitpid", -1, status.address(), 0)) > 0; ) {
+            while (true) {
+                int pid = Posix.call("waitpid", -1, status.address(), 0);
+                if (pid < 0) {
+                    return;
+                }
                 if (pid == command) {
                     command = 0;
                     int bits = status.get(JAVA_INT, 0);

@@ -192,7 +192,8 @@ public final class LockedCommand {
         private @Nullable End handle(Message message, CommandProcesses processes)
                 throws IOException, InterruptedException {
             switch (message.kind()) {
-                case NOT_STARTED -> throw command.failure((int) message.number(0));
+                case NOT_STARTED ->
+                        throw command.failure((int) message.number(0), message.values().getLast());
                 case STARTED -> {
                     processes.setCommand(message.number(0));
                     stage = Stage.RUNNING;

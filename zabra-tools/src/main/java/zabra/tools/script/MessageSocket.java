@@ -29,7 +29,7 @@ record MessageSocket(int descriptor) {
         /** To the watchdog, which then sends SIGTERM. */
         TERMINATE,
         READY,
-        /** The number of the error. */
+        /** The number and the text of the error. */
         NOT_STARTED,
         /** The pid of the command. */
         STARTED,

@@ -19,7 +19,8 @@ public record UserCommand(List<String> words) {
     private static final String COPY = "ZABRA_CALLER_";
 
     private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_]\\w*");
-    private static final Pattern SYSTEM_ERROR = Pattern.compile("error(?:=|: )(\\d+)");
+    private static final Pattern SYSTEM_ERROR =
+            Pattern.compile("error(?:=|: )(\\d+),? \\(?([^)]*)");
     private static final int NO_SUCH_FILE = 2;
 
     /** The program cannot be started. */
@@ -28,8 +29,8 @@ public record UserCommand(List<String> words) {
 
         private final boolean isMissing;
 
-        private StartException(String program, String reason, boolean isMissing) {
-            super("cannot run " + program + ": " + reason);
+        private StartException(String message, boolean isMissing) {
+            super(message);
             this.isMissing = isMissing;
         }
 
@@ -49,14 +50,15 @@ public record UserCommand(List<String> words) {
         } catch (IOException e) {
             Matcher error = SYSTEM_ERROR.matcher(String.valueOf(e.getCause()));
             throw error.find()
-                    ? failure(Integer.parseInt(error.group(1)))
-                    : new StartException(words.getFirst(), String.valueOf(e.getMessage()), false);
+                    ? failure(Integer.parseInt(error.group(1)), error.group(2))
+                    : failure(0, String.valueOf(e.getMessage()));
         }
     }
 
-    /** The exception for the number of a system's error. */
-    StartException failure(int error) {
-        return new StartException(words.getFirst(), Posix.errorText(error), error == NO_SUCH_FILE);
+    /** The exception for the number and the text of a system's error. */
+    StartException failure(int error, String reason) {
+        return new StartException(
+                "cannot run " + words.getFirst() + ": " + reason, error == NO_SUCH_FILE);
     }
 
     /** The user's variables and these further ones, for {@link Posix#spawn}. */

@@ -107,7 +107,7 @@ final class Watchdog {
             pid = Posix.spawn(line, environment, descriptors, defaultSignals);
         }
         if (pid < 0) {
-            return Message.of(Kind.NOT_STARTED, -pid);
+            return Message.of(Kind.NOT_STARTED, -pid, Posix.errorText(-pid));
         }
         // The command stays in the caller's process group, whose SIGKILL must not end the watchdog.
         long session = Posix.call("getsid", 0);
