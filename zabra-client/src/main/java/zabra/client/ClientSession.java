@@ -40,6 +40,7 @@ import zabra.protocol.WatcherEvent;
 public final class ClientSession implements SessionEvents {
     static final long CLOSE_MILLIS = 5_000;
     private static final int PENDING_EVENTS_MAX = 1_000_000;
+    private static final long MILLIS_PER_COMPARISON = 100;
 
     /** A recipe. It runs in tasks of the driver, so a slow application cannot delay it. */
     public interface Participant {
@@ -82,6 +83,7 @@ public final class ClientSession implements SessionEvents {
     private final AtomicLong expiries = new AtomicLong();
     private int runningAlarms;
     private long nextRenewalMillis;
+    private long nextComparisonMillis;
 
     ClientSession(
             SessionOptions options,
@@ -221,6 +223,21 @@ public final class ClientSession implements SessionEvents {
             return false;
         }
         nextRenewalMillis = now + machine.timeoutMillis() / 16;
+        return true;
+    }
+
+    /**
+     * Whether a cache may compare so many znodes with the servers now. All caches of the session
+     * share one rate, and take turns.
+     */
+    public boolean claimComparisons(Participant cache, int count) {
+        long now = driver.nowMillis();
+        if (now < nextComparisonMillis || !participants.remove(cache)) {
+            return false;
+        }
+        // The other caches now get each tick before this one.
+        participants.add(cache);
+        nextComparisonMillis = now + count * MILLIS_PER_COMPARISON;
         return true;
     }
 

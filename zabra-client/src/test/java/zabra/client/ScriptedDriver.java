@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -42,6 +45,7 @@ final class ScriptedDriver implements Driver {
         ConnectRequest greeting;
         boolean silent;
         boolean closed;
+        private final Map<Integer, byte[]> bodies = new HashMap<>();
         private final Receiver receiver;
 
         Line(String server, Receiver receiver) {
@@ -58,6 +62,9 @@ final class ScriptedDriver implements Driver {
                 greeting = ConnectRequest.read(in);
             } else if (in.peekInt() != RequestHeader.PING_XID) {
                 requests.add(RequestHeader.read(in));
+                bodies.put(
+                        requests.getLast().xid(),
+                        Arrays.copyOfRange(bytes, length - in.remaining(), length));
             } else if (!silent) {
                 frame(new ReplyHeader(RequestHeader.PING_XID, 0, 0)::write);
             }
@@ -77,6 +84,12 @@ final class ScriptedDriver implements Driver {
                     new ConnectResponse(0, TIMEOUT_MILLIS, SESSION, new byte[16], true, readOnly)
                             ::write);
             return this;
+        }
+
+        /** The first field of the oldest request, which must begin with a path. */
+        String oldestPath() {
+            byte[] body = bodies.get(requests.element().xid());
+            return new JuteReader().wrap(body, 0, body.length).readString();
         }
 
         void answer(OpCode op, ErrorCode error) {

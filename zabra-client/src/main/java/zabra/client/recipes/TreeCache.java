@@ -23,8 +23,11 @@ import zabra.client.Znode;
  * }
  * }</pre>
  *
- * <p>The znode need not exist. If the client may not read it, the cache stops with {@code NOAUTH}.
- * Znodes below it that the client may not read are left out.
+ * <p>The znode need not exist. If the client may not read it at the start, the cache stops with
+ * {@code NOAUTH}. Any other znode that the client may not read keeps its last value in the copy, or
+ * is left out if it has none. The servers report no change of such a znode, so the cache compares
+ * its copy with them every ten seconds. All caches of a client together compare at most ten znodes
+ * a second.
  *
  * <p>The copy may skip values, and may show a part of a multi. Without a connection it keeps the
  * last values. It stops for good when the client ends. Do not change the arrays that it returns.
@@ -52,6 +55,9 @@ public final class TreeCache implements AutoCloseable {
                 onChange(path, before, after);
             }
         }
+
+        /** The client may not read this znode. Its changes come after its ACL has opened. */
+        default void onUnreadable(String path) {}
 
         /** The earlier calls have reported the first load. */
         default void onLoaded() {}
@@ -104,7 +110,8 @@ public final class TreeCache implements AutoCloseable {
 
     /**
      * Whether the copy is loaded and follows the servers. It is false from a lost connection until
-     * the copy has caught up, and after the cache has stopped.
+     * the copy has caught up, while the client may not read the top znode, and after the cache has
+     * stopped.
      */
     public boolean isCurrent() {
         return loader.isCurrent();

@@ -1,11 +1,14 @@
 package zabra.client.recipes;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +22,18 @@ import zabra.client.Watcher;
 import zabra.client.Znode;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
+import zabra.protocol.Stat;
 
 /**
  * Fills a {@link TreeCache}. A recursive watch names the znodes to read again. That watch misses
- * changes between connections, so each new connection reads everything.
+ * changes between connections, so each new connection reads everything. It also misses changes
+ * while an ACL is closed, and the change of the ACL itself. So the loader compares the stats of all
+ * znodes again and again, in slow rounds.
  */
 final class TreeLoader extends Recipe {
     private static final int BATCH = 256;
+    private static final int COMPARISON_BATCH = 10;
+    private static final long ROUND_MILLIS_MIN = 10_000;
 
     final Map<String, Znode> znodes = new ConcurrentSkipListMap<>();
     final Reply<Void> loaded = new Reply<>();
@@ -43,7 +51,15 @@ final class TreeLoader extends Recipe {
     /** The number of events for each znode since the last reply that has shown it. */
     private final Map<String, Integer> events = new HashMap<>();
 
+    /** The znodes that the present round has yet to compare. */
+    private final Set<String> toCompare = new LinkedHashSet<>();
+
+    /** The znodes whose last read the servers have refused. */
+    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
+
     private boolean reload = true;
+    private boolean hasTurnToCompare;
+    private long nextRoundMillis;
 
     /** The connection on which everything was last read; 0 before the first load. */
     private volatile long loadedConnection;
@@ -69,6 +85,10 @@ final class TreeLoader extends Recipe {
 
     /** Any thread. */
     boolean isCurrent() {
+        return isCaughtUp() && !unreadable.contains(path);
+    }
+
+    private boolean isCaughtUp() {
         return stopReason == null
                 && client.state() == SessionState.CONNECTED
                 && loadedConnection == session.connections();
@@ -88,6 +108,29 @@ final class TreeLoader extends Recipe {
         super.onRefresh();
     }
 
+    @Override
+    public void onTick() {
+        if (isCaughtUp() && !hasTurnToCompare) {
+            if (toCompare.isEmpty() && driver.nowMillis() >= nextRoundMillis) {
+                nextRoundMillis = driver.nowMillis() + ROUND_MILLIS_MIN;
+                addKnownTo(toCompare);
+            }
+            int count = Math.min(COMPARISON_BATCH, toCompare.size());
+            if (count > 0 && session.claimComparisons(this, count)) {
+                hasTurnToCompare = true;
+                retry();
+            }
+        }
+        super.onTick();
+    }
+
+    private void addKnownTo(Set<String> paths) {
+        paths.add(path);
+        // A walk does not find the znodes that were deleted.
+        paths.addAll(znodes.keySet());
+        paths.addAll(unreadable);
+    }
+
     private void onEvent(WatchEvent event) {
         if (event.type() != WatchEvent.Type.CHILDREN_CHANGED) {
             events.merge(event.path(), 1, Integer::sum);
@@ -105,9 +148,7 @@ final class TreeLoader extends Recipe {
         if (reload) {
             reload = false;
             loadingConnection = session.connections();
-            toWalk.add(path);
-            // The walk does not find those that were deleted.
-            toWalk.addAll(znodes.keySet());
+            addKnownTo(toWalk);
             WatchMode mode = recursive ? WatchMode.PERSISTENT_RECURSIVE : WatchMode.PERSISTENT;
             handle(client.addWatch(path, mode, watcher), added -> wake(), this::restart);
             handle(client.sync(path), synced -> {}, this::syncFailed);
@@ -116,12 +157,17 @@ final class TreeLoader extends Recipe {
         if (toWalk.isEmpty() && loadedConnection != loadingConnection) {
             if (!hasLoaded()) {
                 session.deliverEvent(listener::onLoaded);
+                nextRoundMillis = driver.nowMillis() + ROUND_MILLIS_MIN;
             }
             loadedConnection = loadingConnection;
             complete(loaded, null);
         }
-        takeBatch(toWalk).forEach(znode -> read(znode, true));
-        takeBatch(changed).forEach(znode -> read(znode, false));
+        takeBatch(toWalk, BATCH).forEach(znode -> read(znode, true));
+        takeBatch(changed, BATCH).forEach(znode -> read(znode, false));
+        if (hasTurnToCompare) {
+            hasTurnToCompare = false;
+            takeBatch(toCompare, COMPARISON_BATCH).forEach(this::compare);
+        }
     }
 
     private void restart(ClientException error) {
@@ -135,8 +181,8 @@ final class TreeLoader extends Recipe {
         }
     }
 
-    private static List<String> takeBatch(Set<String> paths) {
-        List<String> batch = paths.stream().limit(BATCH).toList();
+    private static List<String> takeBatch(Set<String> paths, int size) {
+        List<String> batch = paths.stream().limit(size).toList();
         batch.forEach(paths::remove);
         return batch;
     }
@@ -146,9 +192,9 @@ final class TreeLoader extends Recipe {
                 error -> {
                     if (error.code() == ErrorCode.NONODE) {
                         update(znode, null);
-                    } else if (error.code() == ErrorCode.NOAUTH && !znode.equals(path)) {
-                        events.remove(znode);
-                        update(znode, null);
+                    } else if (error.code() == ErrorCode.NOAUTH
+                            && (hasLoaded() || !znode.equals(path))) {
+                        markUnreadable(znode);
                     } else {
                         toWalk.add(znode);
                         retryOrFail(error);
@@ -159,34 +205,75 @@ final class TreeLoader extends Recipe {
                 found -> {
                     boolean isNew = !znodes.containsKey(znode);
                     update(znode, found);
-                    if (recursive && (walk || isNew) && found.stat().numChildren() > 0) {
-                        handle(
-                                client.children(znode),
-                                children -> addUnknown(znode, children.names()),
-                                onError);
+                    if (walk || isNew) {
+                        findChildren(znode, found.stat(), onError);
                     }
                 },
                 onError);
     }
 
+    /** Another error than NOAUTH changes nothing, because the next round asks again. */
+    private void compare(String znode) {
+        Consumer<ClientException> onError =
+                error -> {
+                    if (error.code() == ErrorCode.NOAUTH) {
+                        markUnreadable(znode);
+                    }
+                };
+        handle(
+                client.exists(znode),
+                found -> {
+                    Optional<Stat> known = Optional.ofNullable(znodes.get(znode)).map(Znode::stat);
+                    if (unreadable.contains(znode) || !found.equals(known)) {
+                        toWalk.add(znode);
+                    } else {
+                        // The stat may count a child that came without an event.
+                        found.ifPresent(stat -> findChildren(znode, stat, onError));
+                    }
+                    wake();
+                },
+                onError);
+    }
+
+    private void findChildren(String parent, Stat stat, Consumer<ClientException> onError) {
+        if (recursive && stat.numChildren() > 0) {
+            handle(client.children(parent), found -> addUnknown(parent, found.names()), onError);
+        }
+    }
+
+    private void markUnreadable(String znode) {
+        events.remove(znode);
+        if (unreadable.add(znode)) {
+            session.deliverEvent(() -> listener.onUnreadable(znode));
+        }
+        wake();
+    }
+
     private void addUnknown(String parent, List<String> names) {
         names.stream()
                 .map(name -> Paths.child(parent, name))
-                .filter(child -> !znodes.containsKey(child))
+                .filter(child -> !znodes.containsKey(child) && !unreadable.contains(child))
                 .forEach(toWalk::add);
     }
 
     private void update(String znode, @Nullable Znode after) {
         Znode before = after == null ? znodes.remove(znode) : znodes.put(znode, after);
         int count = Objects.requireNonNullElse(events.remove(znode), 0);
-        if (modifiedZxid(before) != modifiedZxid(after) || (after == null && count > 0)) {
+        unreadable.remove(znode);
+        if (!isSameValue(before, after) || (after == null && count > 0)) {
             session.deliverEvent(() -> listener.onChanges(znode, before, after, count));
         }
         wake();
     }
 
-    private static long modifiedZxid(@Nullable Znode znode) {
-        return znode == null ? -1 : znode.stat().mzxid();
+    /** A zxid is not enough: a new installation or a restore uses the same zxids again. */
+    private static boolean isSameValue(@Nullable Znode before, @Nullable Znode after) {
+        if (before == null || after == null) {
+            return before == null && after == null;
+        }
+        return before.stat().mzxid() == after.stat().mzxid()
+                && before.stat().mtime() == after.stat().mtime()
+                && Arrays.equals(before.data(), after.data());
     }
 
     void close() {
