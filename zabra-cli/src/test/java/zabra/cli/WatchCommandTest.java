@@ -130,14 +130,15 @@ final class WatchCommandTest {
     }
 
     @Test
-    void aFailedCommandDoesNotEndTheWatch() throws Exception {
-        watch("--", "false");
-        for (String value : List.of("1", "2".repeat(500_000))) {
-            write("/a", value);
-            assertThat(watch.line()).endsWith("/a " + value);
-            assertThat(watch.errorLine())
-                    .isEqualTo("warning: the command has exited with 1 for /a");
-        }
+    void aFailedCommandRunsAgainUntilANewValueComes() throws Exception {
+        watch("--", "sh", "-c", "test $ZABRA_WATCH_BYTES = 1 && cat && echo");
+        String unread = "2".repeat(500_000);
+        write("/a", unread);
+        assertThat(watch.line()).endsWith("/a " + unread);
+        assertThat(List.of(watch.errorLine(), watch.errorLine()))
+                .containsOnly("warning: the command has exited with 1 for /a, and will run again");
+        write("/a", "1");
+        assertThat(List.of(watch.line(), watch.line())).containsExactly("changed /a 1", "1");
     }
 
     @Test
@@ -151,7 +152,6 @@ final class WatchCommandTest {
     void theWatchEndsWithItsReader() throws Exception {
         watch();
         watch.closeOutput();
-        write("/a", "1");
         assertThat(watch.exitCode()).isZero();
     }
 
@@ -194,6 +194,19 @@ final class WatchCommandTest {
         while (!Run.of("ask", "mntr", "-s", address()).out().contains("zk_global_sessions\t1\n")) {
             LockSupport.parkNanos(100_000_000);
         }
+    }
+
+    @Test
+    void anUnreadableZnodeIsMissedUntilItsAclOpens() throws Exception {
+        List<Acl> closed = List.of(new Acl(Acl.ADMIN | Acl.WRITE, Acl.OPEN.getFirst().id()));
+        write("/a", "");
+        client.create("/a/b", "old".getBytes(UTF_8), CreateMode.PERSISTENT, closed).await();
+        watch("-R");
+        assertThat(watch.line())
+                .isEqualTo("missed /a/b perhaps changes: you may not read the znode");
+        client.set("/a/b", "new".getBytes(UTF_8), -1).await();
+        client.setAcl("/a/b", Acl.OPEN, -1).await();
+        assertThat(watch.line()).isEqualTo("created /a/b new");
     }
 
     @Test

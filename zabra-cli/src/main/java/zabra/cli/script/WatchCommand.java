@@ -18,6 +18,7 @@ import zabra.json.JsonObject;
 import zabra.protocol.Printable;
 import zabra.tools.script.ChangeCommand;
 import zabra.tools.script.ChangeFeed;
+import zabra.tools.script.FailedChanges;
 import zabra.tools.script.UserCommand;
 import zabra.tools.script.WatchLine;
 import zabra.tools.script.WatchLine.Change;
@@ -31,7 +32,7 @@ import zabra.tools.script.WatchLine.Change;
             "",
             "The znode need not exist. The watch survives a failover and an expired session. It may"
                     + " skip values, and then prints a line that begins with \"missed\". The last"
-                    + " value of a znode gets a line, if you may read the znode when it changes."
+                    + " value of a znode always gets a line, as soon as you may read the znode."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -52,12 +53,16 @@ import zabra.tools.script.WatchLine.Change;
 public final class WatchCommand extends ScriptCommand {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
+    /** How often an idle watch looks for its reader, and for a command that must run again. */
+    private static final Duration IDLE_CHECK = Duration.ofMillis(250);
+
     @Parameters(
             index = "1..*",
             paramLabel = "COMMAND",
             description =
                     "A program and its arguments, after --. It runs for each change, with the data"
-                            + " as its input, and with ZABRA_WATCH_EVENT and ZABRA_WATCH_PATH.")
+                            + " as its input, and with ZABRA_WATCH_EVENT, ZABRA_WATCH_PATH and"
+                            + " ZABRA_WATCH_BYTES. After a failure it runs again.")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -93,25 +98,26 @@ public final class WatchCommand extends ScriptCommand {
 
     private int follow(ChangeFeed feed, Optional<ChangeCommand> command)
             throws IOException, InterruptedException {
+        FailedChanges failed = new FailedChanges(report::warn);
         while (true) {
-            WatchLine line = feed.take();
-            print(line);
-            // This also flushes the line.
-            if (report.out().checkError()) {
-                return 0;
+            Change change = failed.due(System.nanoTime());
+            if (change == null) {
+                WatchLine line = feed.poll(IDLE_CHECK);
+                if (line != null) {
+                    print(line);
+                }
+                // checkError also flushes the line.
+                if (line == null ? OutputReader.hasEnded() : report.out().checkError()) {
+                    return 0;
+                }
+                change = line instanceof Change next ? next : null;
             }
-            if (line instanceof Change change) {
+            if (change != null) {
                 int code = command.isEmpty() ? 0 : run(command.get(), change);
                 if (once) {
                     return code;
                 }
-                if (code != 0) {
-                    report.warn(
-                            "the command has exited with "
-                                    + code
-                                    + " for "
-                                    + Printable.line(change.path()));
-                }
+                failed.onExit(change, code, System.nanoTime());
             }
         }
     }
@@ -132,10 +138,9 @@ public final class WatchCommand extends ScriptCommand {
             case WatchLine.Ready() -> report.note("Watching " + Printable.line(path));
             case WatchLine.Disconnected(String reason) ->
                     report.warn("the connection is lost, so changes come later: " + reason);
-            case WatchLine.Gap(String reason) ->
-                    report.result(
-                            () -> missed(path).put("reason", reason),
-                            () -> "missed " + Printable.line(path) + " perhaps changes: " + reason);
+            case WatchLine.Gap(String reason) -> printGap(path, reason);
+            case WatchLine.Unreadable(String znode) ->
+                    printGap(znode, "you may not read the znode");
             case Change change -> {
                 long count = change.skipped();
                 if (count > 0) {
@@ -151,6 +156,12 @@ public final class WatchCommand extends ScriptCommand {
                 report.result(() -> json(change), () -> text(change));
             }
         }
+    }
+
+    private void printGap(String znode, String reason) {
+        report.result(
+                () -> missed(znode).put("reason", reason),
+                () -> "missed " + Printable.line(znode) + " perhaps changes: " + reason);
     }
 
     private static JsonObject missed(String path) {

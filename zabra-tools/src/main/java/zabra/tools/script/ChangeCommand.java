@@ -19,13 +19,15 @@ public final class ChangeCommand {
 
     /** Gives the command the znode's data as its input, and returns its exit code. */
     public int run(WatchLine.Change change) throws IOException, InterruptedException {
-        Process process = start(change);
+        Znode znode = change.znode();
+        byte[] data = znode == null || znode.data() == null ? new byte[0] : znode.data();
+        Process process = start(change, data.length);
         // A child of the command may keep the pipe open, and never read it.
-        Thread.ofPlatform().daemon().start(() -> feed(process, change.znode()));
+        Thread.ofPlatform().daemon().start(() -> feed(process, data));
         return process.waitFor();
     }
 
-    private synchronized Process start(WatchLine.Change change)
+    private synchronized Process start(WatchLine.Change change, int length)
             throws IOException, InterruptedException {
         while (terminated) {
             wait();
@@ -34,16 +36,15 @@ public final class ChangeCommand {
                 command.start(
                         Map.of(
                                 "ZABRA_WATCH_EVENT", change.event().word(),
-                                "ZABRA_WATCH_PATH", change.path()),
+                                "ZABRA_WATCH_PATH", change.path(),
+                                "ZABRA_WATCH_BYTES", Integer.toString(length)),
                         Redirect.PIPE);
         return running;
     }
 
-    private static void feed(Process process, @Nullable Znode znode) {
+    private static void feed(Process process, byte[] data) {
         try (OutputStream input = process.getOutputStream()) {
-            if (znode != null && znode.data() != null) {
-                input.write(znode.data());
-            }
+            input.write(data);
         } catch (IOException ignored) {
             // The command does not want the data.
         }

@@ -1,6 +1,8 @@
 package zabra.tools.script;
 
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import zabra.client.ClientException;
 import zabra.client.SessionListener;
@@ -41,23 +43,21 @@ public final class ChangeFeed implements SessionListener {
     }
 
     /**
-     * Waits for the next line.
+     * Returns the next line, or waits for one. Null if none has come in this time.
      *
      * @throws ClientException if the cache has stopped, and no line is left
      */
-    public synchronized WatchLine take() throws InterruptedException {
-        while (true) {
-            WatchLine line = backlog.poll();
-            if (line != null) {
-                return line;
-            }
-            if (failure != null) {
-                throw failure instanceof ClientException refusal
-                        ? refusal
-                        : new CompletionException(failure);
-            }
-            wait();
+    public synchronized @Nullable WatchLine poll(Duration wait) throws InterruptedException {
+        long endNanos = System.nanoTime() + wait.toNanos();
+        while (backlog.isEmpty() && failure == null && endNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
         }
+        if (backlog.isEmpty() && failure != null) {
+            throw failure instanceof ClientException refusal
+                    ? refusal
+                    : new CompletionException(failure);
+        }
+        return backlog.poll();
     }
 
     private synchronized void fail(Throwable reason) {
@@ -127,8 +127,18 @@ public final class ChangeFeed implements SessionListener {
             return Math.max(0, changes - 1);
         }
 
+        /** A new installation or a restore uses the same zxids again. */
         private static boolean isSame(Znode before, Znode after) {
-            return before.stat().czxid() == after.stat().czxid();
+            return before.stat().czxid() == after.stat().czxid()
+                    && before.stat().ctime() == after.stat().ctime();
+        }
+
+        @Override
+        public void onUnreadable(String path) {
+            synchronized (ChangeFeed.this) {
+                backlog.add(new WatchLine.Unreadable(path));
+                ChangeFeed.this.notifyAll();
+            }
         }
 
         @Override

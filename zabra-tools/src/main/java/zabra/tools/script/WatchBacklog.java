@@ -32,6 +32,8 @@ final class WatchBacklog {
         if (hasRoom()) {
             queue.add(line);
             queuedBytes += bytes(line);
+        } else if (line instanceof WatchLine.Unreadable) {
+            add(new Gap("you may not read some znodes"));
         } else {
             overflow.putIfAbsent(line.getClass(), new Merged(line, false));
         }
@@ -66,6 +68,10 @@ final class WatchBacklog {
                 second.path(),
                 second.znode(),
                 first.skipped() + 1 + second.skipped());
+    }
+
+    boolean isEmpty() {
+        return queue.isEmpty() && overflow.isEmpty();
     }
 
     /** Removes the oldest line; null if there is none. */

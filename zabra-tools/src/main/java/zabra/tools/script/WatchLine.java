@@ -34,6 +34,9 @@ public sealed interface WatchLine {
     /** The client looks for a server. A {@link Gap} follows when it has found one. */
     record Disconnected(String reason) implements WatchLine {}
 
+    /** The changes of this znode get no line until its ACL opens. */
+    record Unreadable(String path) implements WatchLine {}
+
     /** Changes may have got no line. The next lines report each znode that differs now. */
     record Gap(String reason) implements WatchLine {}
 }

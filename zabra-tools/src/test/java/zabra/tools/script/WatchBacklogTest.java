@@ -50,6 +50,17 @@ final class WatchBacklogTest {
                 .isInstanceOf(WatchLine.Gap.class);
     }
 
+    @Test
+    void unreadableZnodesWithoutRoomLeaveAGap() {
+        for (int i = 0; i < 2 * WatchBacklog.LINES_MAX; i++) {
+            backlog.add(new WatchLine.Unreadable("/" + i));
+        }
+        assertThat(take(100_000))
+                .hasSize(WatchBacklog.LINES_MAX + 1)
+                .last()
+                .isEqualTo(new WatchLine.Gap("you may not read some znodes"));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void aSlowReaderEndsWithTheTrueTree(int seed) {
