@@ -11,8 +11,10 @@ import picocli.CommandLine.Parameters;
 import zabra.cli.client.Connections;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Failure;
+import zabra.client.ZabraClient;
 import zabra.tools.script.LockedCommand;
 import zabra.tools.script.LockedCommand.End;
+import zabra.tools.script.OncePerPeriod;
 import zabra.tools.script.UserCommand;
 
 /** Runs a command under a lock. */
@@ -41,7 +43,8 @@ import zabra.tools.script.UserCommand;
             "",
             "Examples:",
             "  zabra lock /locks/deploy -- ./deploy.sh production",
-            "  zabra lock /locks/report --wait 0 -- make report"
+            "  zabra lock /locks/report --wait 0 -- make report",
+            "  zabra lock /locks/mail --once-per 1h -- ./send-mail.sh"
         })
 public final class LockCommand extends ScriptCommand {
     private static final int UNAVAILABLE = 69;
@@ -74,6 +77,17 @@ public final class LockCommand extends ScriptCommand {
                             + " survives an outage of a third of it. A bare number is seconds.")
     private Duration sessionTimeout = Duration.ofSeconds(30);
 
+    @Option(
+            names = "--once-per",
+            paramLabel = "DURATION",
+            converter = Durations.Seconds.class,
+            description =
+                    "Skip the command, and exit with 0, if it has succeeded on any machine in this"
+                            + " period. A bare number is seconds.")
+    private Duration period;
+
+    private final long beginNanos = System.nanoTime();
+
     /** Standard output belongs to the user's command. */
     @Override
     protected boolean printsData() {
@@ -88,6 +102,9 @@ public final class LockCommand extends ScriptCommand {
         if (sessionTimeout.compareTo(Duration.ofSeconds(1)) < 0) {
             throw report.usage("--session-timeout must be at least 1s");
         }
+        if (period != null && period.compareTo(Duration.ofSeconds(1)) < 0) {
+            throw report.usage("--once-per must be at least 1s");
+        }
         LockedCommand locked =
                 new LockedCommand(path, userCommand(words).orElseThrow(), report::warn);
         connection.announce();
@@ -98,7 +115,7 @@ public final class LockCommand extends ScriptCommand {
                             .runLasting(
                                     sessionTimeout,
                                     (_, _) -> {},
-                                    client -> exitCode(locked.run(client, wait))));
+                                    client -> exitCode(run(locked, client))));
         } catch (UserCommand.StartException e) {
             return fail(e);
         } catch (IOException e) {
@@ -109,6 +126,15 @@ public final class LockCommand extends ScriptCommand {
             }
             return signals.end(0);
         }
+    }
+
+    private End run(LockedCommand locked, ZabraClient client)
+            throws IOException, InterruptedException {
+        if (period == null) {
+            return locked.run(client, wait, _ -> true);
+        }
+        OncePerPeriod once = new OncePerPeriod(client, path, period, beginNanos);
+        return once.finish(locked.run(client, wait, once::begin));
     }
 
     private int exitCode(End end) {
@@ -127,6 +153,13 @@ public final class LockCommand extends ScriptCommand {
                                     path,
                                     "did not get the lock " + path + " within --wait"),
                             NOT_FREE);
+            case End.Skipped() -> {
+                // Cron mails any output.
+                if (report.canAsk()) {
+                    report.note("Skipped: another call has run the command in this period.");
+                }
+                yield 0;
+            }
             case End.Lost(String message) ->
                     fail(
                             "zabra: ",

@@ -34,6 +34,9 @@ public final class LockedCommand {
         /** The time for the wait has passed. */
         record NotAcquired() implements End {}
 
+        /** The condition was not met, so the command did not run. */
+        record Skipped() implements End {}
+
         /** The lock did not last until the command had ended. */
         record Lost(String message) implements End {}
     }
@@ -44,6 +47,11 @@ public final class LockedCommand {
         RUNNING,
         /** Only the processes that the command has left still run. */
         COMMAND_ENDED
+    }
+
+    /** Decides under the lock whether the command runs. */
+    public interface Condition {
+        boolean isMet(Grant grant) throws IOException, InterruptedException;
     }
 
     private final String path;
@@ -64,7 +72,8 @@ public final class LockedCommand {
      *
      * @throws InterruptedException if {@link #terminate} came before the start of the command
      */
-    public End run(ZabraClient client, Duration wait) throws IOException, InterruptedException {
+    public End run(ZabraClient client, Duration wait, Condition condition)
+            throws IOException, InterruptedException {
         long beginNanos = System.nanoTime();
         try (WatchdogProcess watchdog = new WatchdogProcess()) {
             // Connects first, because a wait of zero would end before the connection exists.
@@ -73,6 +82,9 @@ public final class LockedCommand {
                 throw new IOException(WatchdogProcess.ADVICE);
             }
             Optional<Grant> grant = acquire(client, wait, beginNanos);
+            if (grant.isPresent() && !condition.isMet(grant.get())) {
+                return new End.Skipped();
+            }
             return grant.isEmpty()
                     ? new End.NotAcquired()
                     : new Hold(grant.get(), client.sessionTimeout(), watchdog).run();

@@ -42,6 +42,8 @@ import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.interop.server.ServerProcess;
 import zabra.testkit.TestEnsemble;
+import zabra.tools.script.LockedCommand.End;
+import zabra.tools.script.OncePerPeriod;
 
 /** Our recipes and Curator's on the same paths, on Zabra and on each supported ZooKeeper. */
 @Timeout(180)
@@ -93,6 +95,7 @@ final class SharedRecipesTest {
             curator.start();
             excludeEachOther(
                     new Lock(client, "/a/lock"), new InterProcessMutex(curator, "/a/lock"));
+            runOncePerHour();
             readAndWrite();
             sharePermits();
             elect();
@@ -110,6 +113,19 @@ final class SharedRecipesTest {
         Grant grant = waiting.await();
         assertThat(theirs.acquire(0, TimeUnit.SECONDS)).isFalse();
         grant.release().await();
+    }
+
+    /** The record of {@code zabra lock --once-per} is a child of the lock's znode. */
+    private void runOncePerHour() throws Exception {
+        Lock lock = new Lock(client, "/hourly");
+        for (boolean isFirst : new boolean[] {true, false}) {
+            var once = new OncePerPeriod(client, "/hourly", Duration.ofHours(1), System.nanoTime());
+            try (Grant grant = lock.acquire()) {
+                assertThat(once.begin(grant)).isEqualTo(isFirst);
+                assertThat(once.finish(new End.Exited(0))).isEqualTo(new End.Exited(0));
+            }
+            excludeEachOther(lock, new InterProcessMutex(curator, "/hourly"));
+        }
     }
 
     private void readAndWrite() throws Exception {
