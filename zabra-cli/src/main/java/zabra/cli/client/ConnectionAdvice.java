@@ -43,11 +43,12 @@ final class ConnectionAdvice {
                 + (options.usesVariable()
                         ? " (from " + ConnectionOptions.SERVERS_VARIABLE + ")"
                         : "")
-                + " is the client port of a running server"
+                + " is the client port of a running server. A server closes or resets the"
+                + " connection if this machine has reached maxClientCnxns"
                 + (usesTls
-                        ? ", and that this port uses TLS. The server's certificate must have that"
-                              + " host name, and each side must trust the authority of the other's"
-                              + " certificate"
+                        ? ". The port must use TLS. The server's certificate must have that host"
+                                + " name, and each side must trust the authority of the other's"
+                                + " certificate"
                         : ". Name another server with --server, and add --tls if the port uses"
                                 + " TLS");
     }

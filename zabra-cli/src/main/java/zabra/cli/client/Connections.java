@@ -1,10 +1,13 @@
 package zabra.cli.client;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import zabra.admin.operations.AdminException;
 import zabra.client.ClientBuilder;
 import zabra.client.ClientException;
@@ -58,11 +61,18 @@ public final class Connections {
     <T> T run(Duration timeout, Work<T> work) throws IOException, InterruptedException {
         ConnectString to = address();
         Connector connector = target().connector();
-        return run(connector, connector.client(to, timeout), work);
+        try (ZabraClient client = connector.client(to, timeout).connect()) {
+            return run(connector, client, work);
+        }
     }
 
-    /** The same for a command that outlives servers, sessions and certificates. */
-    public <T> T runLasting(Duration timeout, SessionListener listener, Work<T> work)
+    /**
+     * The same for a command that outlives servers, sessions and certificates.
+     *
+     * @param patience how long to try for the first connection, if that is longer than an election
+     */
+    public <T> T runLasting(
+            Duration timeout, Duration patience, SessionListener listener, Work<T> work)
             throws IOException, InterruptedException {
         ConnectString to = address();
         Connector first = target().connector();
@@ -74,16 +84,40 @@ public final class Connections {
                                 first.usesTls(),
                                 first.login(),
                                 first.credentials());
-        return run(connector, connector.lastingClient(to, timeout).listener(listener), work);
+        CountDownLatch answered = new CountDownLatch(1);
+        ClientBuilder builder =
+                connector
+                        .lastingClient(to, timeout)
+                        .listener((state, reason) -> {
+                            answered.countDown();
+                            listener.onState(state, reason);
+                        });
+        try (ZabraClient client = builder.connect()) {
+            // The first request then waits for the last part of the time, and names the cause.
+            awaitServer(answered, patience.minus(Connector.ELECTION).toMillis(), connector);
+            return run(connector, client, work);
+        }
+    }
+
+    private void awaitServer(CountDownLatch answered, long millis, Connector connector)
+            throws InterruptedException {
+        long quietMillis = Math.min(millis, Connector.ELECTION.toMillis());
+        if (!answered.await(quietMillis, MILLISECONDS) && millis > quietMillis) {
+            options.err()
+                    .println(
+                            "warning: no server has taken the connection yet, so the command waits"
+                                    + advice.toReach(connector.usesTls()));
+            boolean _ = answered.await(millis - quietMillis, MILLISECONDS);
+        }
     }
 
     private ConnectString address() {
         return options.isLocal() ? LocalTarget.ADDRESS : options.servers();
     }
 
-    private <T> T run(Connector connector, ClientBuilder builder, Work<T> work)
+    private <T> T run(Connector connector, ZabraClient client, Work<T> work)
             throws IOException, InterruptedException {
-        try (ZabraClient client = builder.connect()) {
+        try {
             for (Credential credential : connector.credentials()) {
                 credential.addTo(client).await();
             }

@@ -64,8 +64,8 @@ public final class LockCommand extends ScriptCommand {
             paramLabel = "DURATION",
             converter = Durations.Seconds.class,
             description =
-                    "How long to wait for the lock (for ever). 0 takes only a free lock. A bare"
-                            + " number is seconds.")
+                    "How long to wait for a server (5s) and for the lock (for ever). 0 takes only a"
+                            + " free lock. A bare number is seconds.")
     private Duration wait = ChronoUnit.FOREVER.getDuration();
 
     @Option(
@@ -114,6 +114,10 @@ public final class LockCommand extends ScriptCommand {
                     new Connections(connection)
                             .runLasting(
                                     sessionTimeout,
+                                    // A wrong address must not make a call wait for ever.
+                                    wait.equals(ChronoUnit.FOREVER.getDuration())
+                                            ? Duration.ZERO
+                                            : wait,
                                     (_, _) -> {},
                                     client -> exitCode(run(locked, client))));
         } catch (UserCommand.StartException e) {
@@ -130,11 +134,12 @@ public final class LockCommand extends ScriptCommand {
 
     private End run(LockedCommand locked, ZabraClient client)
             throws IOException, InterruptedException {
+        Duration left = wait.minusNanos(System.nanoTime() - beginNanos);
         if (period == null) {
-            return locked.run(client, wait, _ -> true);
+            return locked.run(client, left, _ -> true);
         }
         OncePerPeriod once = new OncePerPeriod(client, path, period, beginNanos);
-        return once.finish(locked.run(client, wait, once::begin));
+        return once.finish(locked.run(client, left, once::begin));
     }
 
     private int exitCode(End end) {

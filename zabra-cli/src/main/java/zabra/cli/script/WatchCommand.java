@@ -86,6 +86,7 @@ public final class WatchCommand extends ScriptCommand {
             return new Connections(connection)
                     .runLasting(
                             SESSION_TIMEOUT,
+                            Duration.ZERO,
                             feed,
                             client -> {
                                 feed.start(client, path, recursive);

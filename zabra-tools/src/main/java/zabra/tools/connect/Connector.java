@@ -24,7 +24,7 @@ public record Connector(
     private static final Duration SILENCE = Duration.ofDays(1);
 
     /** A command that starts during an election waits for this long. */
-    private static final Duration ELECTION = Duration.ofSeconds(5);
+    public static final Duration ELECTION = Duration.ofSeconds(5);
 
     /** Without credentials. */
     public Connector(Sockets sockets, boolean usesTls, Optional<Login> login) {
