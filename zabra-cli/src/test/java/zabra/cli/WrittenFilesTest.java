@@ -225,7 +225,11 @@ final class WrittenFilesTest {
                         Map.of(Form.POWERSHELL, WIDE, Form.BIG_ENDIAN, WIDE, Form.PIPE, NONE)),
                 new Kind(
                         "client.properties",
-                        "zookeeper.client.secure=true\n",
+                        "zookeeper.ssl.keyStore.location="
+                                + home.resolve("store.p12")
+                                + "\n"
+                                + "zookeeper.ssl.keyStore.password=secret\n"
+                                + "zookeeper.client.secure=true\n",
                         "#",
                         WrittenFilesTest::usesTls,
                         "true []",
@@ -235,7 +239,7 @@ final class WrittenFilesTest {
                                 Form.BIG_ENDIAN,
                                 WIDE,
                                 Form.NO_BREAK_SPACE,
-                                "line 1: characters beyond ASCII")));
+                                "line 3: characters beyond ASCII")));
     }
 
     static List<Kind> filesOfCommands() throws IOException {
@@ -307,7 +311,7 @@ final class WrittenFilesTest {
                                 Form.BIG_ENDIAN,
                                 WIDE,
                                 Form.NO_BREAK_SPACE,
-                                "jaas.conf",
+                                "line 4 has a no-break space",
                                 Form.PIPE,
                                 NONE)),
                 new Kind(

@@ -69,7 +69,8 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
                 "the JAAS file "
                         + path
                         + " is invalid: "
-                        + (safe.find() ? safe.group() : "check its syntax and its ${properties}"));
+                        + (safe.find() ? safe.group() : "check its syntax and its ${properties}")
+                        + JaasTypos.asCause(path));
     }
 
     boolean isKerberos() {
@@ -168,7 +169,8 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
                 + ": section "
                 + name
                 + " names no user, so nobody can log in; expected options such as"
-                + " user_bob=\"PASSWORD\"";
+                + " user_bob=\"PASSWORD\""
+                + JaasTypos.asCause(file);
     }
 
     /** Without passwords. */

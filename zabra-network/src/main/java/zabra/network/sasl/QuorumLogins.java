@@ -169,7 +169,8 @@ public final class QuorumLogins {
                             + " has no section "
                             + name
                             + ", which servers need to authenticate to each other; add it, or"
-                            + " remove quorum.auth.enableSasl");
+                            + " remove quorum.auth.enableSasl"
+                            + JaasTypos.asCause(options.jaasFile()));
         }
         if (!section.isKerberos() && !options.passwordsAllowed()) {
             throw new IOException(

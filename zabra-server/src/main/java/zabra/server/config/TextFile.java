@@ -50,15 +50,6 @@ public record TextFile(String text, boolean hasMark) {
         return new TextFile(hasMark ? text.substring(MARK.length()) : text, hasMark);
     }
 
-    /** False for a file that cannot be read. */
-    public static boolean beginsWithMark(Path file) {
-        try {
-            return read(file).hasMark();
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     /** The first line of a file that holds one word, without the blanks around it. */
     public static String firstLine(Path file) throws IOException {
         String line = read(file).text().lines().findFirst().orElse("");

@@ -17,6 +17,7 @@ import javax.net.ssl.SSLContext;
 import zabra.client.Login;
 import zabra.client.Sockets;
 import zabra.network.sasl.JaasPath;
+import zabra.network.sasl.JaasTypos;
 import zabra.network.sasl.SaslLogin;
 import zabra.network.tls.ClientAuth;
 import zabra.network.tls.CurrentTls;
@@ -31,7 +32,7 @@ import zabra.server.config.TextFile;
 
 /**
  * The TLS and SASL settings of a command. They come from the option {@code --tls}, and from the
- * properties of ZooKeeper's Java client. Key stores and JAAS files are read only when they are
+ * properties of ZooKeeper's Java client. Key stores are read, and logins begin, only when they are
  * needed.
  */
 public final class ClientSettings {
@@ -68,12 +69,22 @@ public final class ClientSettings {
             throws IOException {
         Properties values = new Properties();
         values.putAll(System.getProperties());
-        if (file == null) {
-            return new ClientSettings(values, tlsDirectory, null);
+        if (file != null) {
+            load(file, values, warnings);
         }
+        ClientSettings settings = new ClientSettings(values, tlsDirectory, null);
+        settings.jaasFile().ifPresent(jaas -> JaasTypos.in(jaas).forEach(warnings));
+        return settings;
+    }
+
+    private static void load(Path file, Properties values, Consumer<String> warnings)
+            throws IOException {
         try {
             String text = TextFile.read(file).text();
-            values.load(new StringReader(text));
+            Properties written = new Properties();
+            written.load(new StringReader(text));
+            // ZooKeeper's client trims each value of its file, also a password.
+            written.forEach((key, value) -> values.put(key, value.toString().trim()));
             List<String> lines = text.lines().toList();
             for (int i = 0; i < lines.size(); i++) {
                 if (BEYOND_ASCII.matcher(lines.get(i)).lookingAt()) {
@@ -87,7 +98,6 @@ public final class ClientSettings {
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
-        return new ClientSettings(values, tlsDirectory, null);
     }
 
     /**
@@ -246,13 +256,13 @@ public final class ClientSettings {
 
     /** The SASL login from the JAAS file's {@code Client} section; empty if there is none. */
     public Optional<Login> login() throws IOException {
-        String file = text("java.security.auth.login.config", "");
-        if (file.isEmpty() || !isSet("zookeeper.sasl.client", true)) {
+        Optional<Path> file = jaasFile();
+        if (file.isEmpty()) {
             return Optional.empty();
         }
         String section = text("zookeeper.sasl.clientconfig", "Client");
         try {
-            return SaslLogin.ofClient(JaasPath.parse(file), section).map(this::toServers);
+            return SaslLogin.ofClient(file.get(), section).map(this::toServers);
         } catch (IOException e) {
             if (loginWarnings == null) {
                 throw e;
@@ -260,6 +270,13 @@ public final class ClientSettings {
             loginWarnings.accept("going on without a login: " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private Optional<Path> jaasFile() {
+        String file = text("java.security.auth.login.config", "");
+        return file.isEmpty() || !isSet("zookeeper.sasl.client", true)
+                ? Optional.empty()
+                : Optional.of(JaasPath.parse(file));
     }
 
     private Login toServers(SaslLogin login) {

@@ -40,6 +40,21 @@ final class ClientSettingsTest {
     }
 
     @Test
+    void aJaasFileFromAWebPageIsNamed() throws IOException {
+        Path jaas =
+                Files.writeString(
+                        home.resolve("jaas.conf"),
+                        "Client {\n Digest required username=ann password=\u201csecret\u201d;\n};");
+        List<String> warnings = new ArrayList<>();
+        ClientSettings.read(null, file("java.security.auth.login.config=" + jaas), warnings::add);
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith(jaas + ": line 2 has a curly quote")
+                .doesNotContain("secret");
+    }
+
+    @Test
     void theFlagsOfAClientReplaceThoseOfTheServer() throws IOException {
         ClientSettings server = ClientSettings.read(null, file(VERIFY + "false"));
         assertThat(

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import zabra.network.sasl.JaasTypos;
 import zabra.network.sasl.KerberosRefusedException;
 import zabra.network.sasl.QuorumLogins;
 import zabra.network.sasl.QuorumSaslOptions;
@@ -14,7 +15,6 @@ import zabra.network.sasl.SaslServers;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.StartFiles;
-import zabra.server.config.TextFile;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
 import zabra.tree.acl.SaslAuthProvider;
@@ -75,8 +75,9 @@ public record ServerLogins(
                 && fresh.clients.filter(SaslServers::hasUsers).isEmpty()) {
             throw new IOException(
                     next.auth().sasl().orElseThrow().jaasFile()
-                            + " has no users any more. Complete the file, save it without a"
-                            + " byte-order mark, or restart the server to switch logins off");
+                            + " has no users any more. Complete the file, or restart the server to"
+                            + " switch logins off"
+                            + JaasTypos.asCause(next.auth().sasl().orElseThrow().jaasFile()));
         }
         return new ServerLogins(
                 fresh.clients,
@@ -94,12 +95,7 @@ public record ServerLogins(
         config.auth()
                 .sasl()
                 .map(SaslOptions::jaasFile)
-                .filter(TextFile::beginsWithMark)
-                .ifPresent(file ->
-                        warnings.accept(
-                                file
-                                        + " begins with a byte-order mark, so Java does not find"
-                                        + " its first section. Save the file without the mark"));
+                .ifPresent(file -> JaasTypos.in(file).forEach(warnings));
         config.auth()
                 .sasl()
                 .filter(_ -> clients.isEmpty())
