@@ -26,14 +26,19 @@ public final class TestServer {
 
     static ZabraServer start(ServerEnvironment environment, Path dataDir, String... settings)
             throws IOException, ConfigException {
+        return start(environment, ClientPortOptions.ANY_FREE, dataDir, settings);
+    }
+
+    static ZabraServer start(
+            ServerEnvironment environment, int port, Path dataDir, String... settings)
+            throws IOException, ConfigException {
         List<String> lines = new ArrayList<>(List.of("dataDir=" + dataDir));
         lines.addAll(List.of(settings));
         var config =
                 ConfigReader.ofThisProcess()
                         .read(null, lines)
                         .config()
-                        .withClientPort(
-                                new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
+                        .withClientPort(new ClientPortOptions(port, "127.0.0.1", -1));
         config.dirs().create();
         return ZabraServer.start(config, environment);
     }

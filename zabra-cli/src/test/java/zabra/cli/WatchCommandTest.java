@@ -21,6 +21,7 @@ import zabra.client.Operation;
 import zabra.client.ZabraClient;
 import zabra.json.JsonReader;
 import zabra.protocol.Acl;
+import zabra.server.ServerEnvironment;
 import zabra.server.ZabraServer;
 
 /** Runs {@code bin/zabra watch}, and reads each line as it comes. */
@@ -187,6 +188,26 @@ final class WatchCommandTest {
                 .containsExactlyInAnyOrder("changed /a new", "deleted /a/gone");
         write("/a/kept", "y");
         assertThat(watch.line()).isEqualTo("changed /a/kept y");
+    }
+
+    @Test
+    void aNewInstallationWithTheSameZxidHasAnotherZnode() throws Exception {
+        long zxid = client.create("/a", "first".getBytes(UTF_8)).await().stat().czxid();
+        watch();
+        watch.signal("STOP");
+        int port = server.clientPort();
+        client.close();
+        server.close();
+        server =
+                TestServer.start(
+                        ServerEnvironment.system(), port, home.resolve("anew"), "preAllocSize=0");
+        client = ZabraClient.to(address()).connect();
+        assertThat(client.create("/a", "third".getBytes(UTF_8)).await().stat().czxid())
+                .isEqualTo(zxid);
+        watch.signal("CONT");
+        assertThat(List.of(watch.line(), watch.line()))
+                .containsExactly(
+                        "missed /a perhaps changes: the session has expired", "created /a third");
     }
 
     /** Waits until only the session of the test is left. */
