@@ -227,17 +227,17 @@ public final class ClientSession implements SessionEvents {
     }
 
     /**
-     * Whether a cache may compare so many znodes with the servers now. All caches of the session
-     * share one rate, and take turns.
+     * Whether a cache may compare a znode with the servers now. All caches of the session share one
+     * rate, and take turns.
      */
-    public boolean claimComparisons(Participant cache, int count) {
+    public boolean claimComparison(Participant cache) {
         long now = driver.nowMillis();
         if (now < nextComparisonMillis || !participants.remove(cache)) {
             return false;
         }
         // The other caches now get each tick before this one.
         participants.add(cache);
-        nextComparisonMillis = now + count * MILLIS_PER_COMPARISON;
+        nextComparisonMillis = now + MILLIS_PER_COMPARISON;
         return true;
     }
 

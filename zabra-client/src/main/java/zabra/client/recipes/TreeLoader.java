@@ -32,7 +32,6 @@ import zabra.protocol.Stat;
  */
 final class TreeLoader extends Recipe {
     private static final int BATCH = 256;
-    private static final int COMPARISON_BATCH = 10;
     private static final long ROUND_MILLIS_MIN = 10_000;
 
     final Map<String, Znode> znodes = new ConcurrentSkipListMap<>();
@@ -115,8 +114,7 @@ final class TreeLoader extends Recipe {
                 nextRoundMillis = driver.nowMillis() + ROUND_MILLIS_MIN;
                 addKnownTo(toCompare);
             }
-            int count = Math.min(COMPARISON_BATCH, toCompare.size());
-            if (count > 0 && session.claimComparisons(this, count)) {
+            if (!toCompare.isEmpty() && session.claimComparison(this)) {
                 hasTurnToCompare = true;
                 retry();
             }
@@ -166,7 +164,9 @@ final class TreeLoader extends Recipe {
         takeBatch(changed, BATCH).forEach(znode -> read(znode, false));
         if (hasTurnToCompare) {
             hasTurnToCompare = false;
-            takeBatch(toCompare, COMPARISON_BATCH).forEach(this::compare);
+            // One at a time, because the application's requests wait behind those that a limit
+            // delays.
+            takeBatch(toCompare, 1).forEach(this::compare);
         }
     }
 
