@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -84,7 +85,7 @@ public final class LockCommand extends ScriptCommand {
             description =
                     "Skip the command, and exit with 0, if it has succeeded on any machine in this"
                             + " period. A bare number is seconds.")
-    private Duration period;
+    private @Nullable Duration period;
 
     private final long beginNanos = System.nanoTime();
 
