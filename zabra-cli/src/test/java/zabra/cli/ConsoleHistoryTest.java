@@ -352,11 +352,13 @@ class ConsoleHistoryTest {
         ann("create", "/open", "old");
         access(
                 "apply",
-                "protect /closed\n"
-                        + "protect /app\n"
-                        + "[all]\n"
-                        + "client world:anyone\n"
-                        + "subtree /app read write");
+                """
+                protect /closed
+                protect /app
+                [all]
+                client world:anyone
+                subtree /app read write
+                """);
         Run.of("access", "confirm", config());
         ann("set", "/app", "new");
 

@@ -46,7 +46,7 @@ final class WholeHistory {
 
     WholeHistory(Disk snapshots, Disk logs) throws IOException {
         snapshotNames = snapshots.list();
-        List<String> logNames = logs == snapshots ? snapshotNames : logs.list();
+        List<String> logNames = logs.equals(snapshots) ? snapshotNames : logs.list();
         stored =
                 Stream.concat(
                                 OlderSeries.files(snapshotNames).stream()
