@@ -57,6 +57,10 @@ final class EverydayOutputsTest extends ThreeServers {
 
     private static final String VERSION = "(?<=Zabra )[0-9a-f]{7,}\\S*|(?<=Zabra )unknown";
     private static final String AGE = "\\d+ (s|minutes)\\b";
+
+    /** A server that joins after the first write lacks the oldest log. */
+    private static final String OLDEST_LOG = "(?<=the files of server )\\d";
+
     private static final String RATES =
             "(?m)^ *[\\d,.]+ +\\d+% +[\\d,.]+ +[\\d,.]+ \\w*B"
                     + "|[\\d,.]+(?= s:| requests/s| writes/s)|[\\d,.]+ \\w*B(?=/s)";
@@ -94,7 +98,7 @@ final class EverydayOutputsTest extends ThreeServers {
         showLoad();
         showAccess();
         stop(2);
-        await(STATUS, "risk", VERSION, AGE);
+        await(STATUS, "risk", VERSION, AGE, OLDEST_LOG);
         for (String page : List.of(STATUS, LOAD, ACCESS)) {
             assertThat(MarkedBlock.of(page, "console"))
                     .allMatch(block -> typed.contains(page + block.label()), "is typed");
@@ -125,7 +129,7 @@ final class EverydayOutputsTest extends ThreeServers {
     }
 
     private void showHealth() throws IOException {
-        await(STATUS, "status", VERSION, AGE);
+        await(STATUS, "status", VERSION, AGE, OLDEST_LOG);
         await(STATUS, "ensemble", VERSION);
         await(STATUS, "check");
     }
