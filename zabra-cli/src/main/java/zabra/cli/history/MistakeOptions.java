@@ -18,6 +18,7 @@ import zabra.tools.history.Choice;
 import zabra.tools.history.Clients;
 import zabra.tools.history.DeleteSearch;
 import zabra.tools.history.Deletes;
+import zabra.tools.history.GapsInAccident;
 import zabra.tools.history.LogFilter;
 import zabra.tools.history.MissingLogException;
 import zabra.tools.history.Mistake;
@@ -129,7 +130,11 @@ final class MistakeOptions {
                 new DeleteSearch(root, since, until, choice)
                         .read(source, room, report::warn, report::progress);
         report.note(facts.searched());
-        return follow(facts, choice, texts, report);
+        Found found = follow(facts, choice, texts, report);
+        if (since.equals(LogFilter.BEGINNING)) {
+            new GapsInAccident(found.mistake(), root).check(source, room, report::progress);
+        }
+        return found;
     }
 
     private Found follow(

@@ -13,10 +13,17 @@ import zabra.tools.text.TreeOrder;
  */
 record GapChanges(Source source, String root, Scratch room, Consumer<String> progress) {
     /**
+     * Returns false if the gap does not end with a received state.
+     *
      * @param last the last transaction before the gap
-     * @param state the snapshot after the gap
+     * @param next the first transaction after the gap
      */
-    void find(long last, long state, Consumer<Entry> changes) throws IOException {
+    boolean find(long last, long next, Consumer<Entry> changes) throws IOException {
+        History history = source.histories().getFirst();
+        Long state = history.snapshotZxids().lower(next);
+        if (state == null || !history.files().isReceived(state)) {
+            return false;
+        }
         try (SortedTree before = tree(last);
                 SortedTree after = tree(state)) {
             SortedTree.Cursor olds = before.read(root);
@@ -33,6 +40,7 @@ record GapChanges(Source source, String root, Scratch room, Consumer<String> pro
                 now = order >= 0 ? news.next() : now;
             }
         }
+        return true;
     }
 
     /** A state from ZooKeeper may have later changes, which the log after it then repeats. */
@@ -49,7 +57,7 @@ record GapChanges(Source source, String root, Scratch room, Consumer<String> pro
             SortedTree.Entry old, SortedTree.Entry now, long state, Consumer<Entry> changes) {
         boolean same = old != null && now != null && old.stat().czxid == now.stat().czxid;
         if (old != null && !same) {
-            changes.accept(entry(old, Kind.DELETE, state, 0));
+            changes.accept(entry(old, Kind.DELETE, state, old.stat().ephemeralOwner));
         }
         if (now == null) {
             return;

@@ -42,8 +42,8 @@ public final class SortedChanges implements Closeable {
      *
      * @param data of a create or a set
      * @param acl of a create, or the new one
-     * @param number the ephemeralOwner of a create, the new aversion, or the sequence number after
-     *     a new child, which is -1 if the log does not have it
+     * @param number the ephemeralOwner of a create or of a delete in a gap, the new aversion, or
+     *     the sequence number after a new child, which is -1 if the log does not have it
      * @param numbered whether it is a create outside a multi whose name ends with the parent's
      *     sequence number. An undo writes only multis, so such a znode is a new one
      */
@@ -134,14 +134,12 @@ public final class SortedChanges implements Closeable {
             return;
         }
         try {
-            History history = source.histories().getFirst();
-            Long state = history.snapshotZxids().lower(next);
-            if (state == null || !history.files().isReceived(state)) {
+            if (new GapChanges(source, root, scratch, progress)
+                    .find(reached, next, this::addInGap)) {
+                openGap = null;
+            } else {
                 gap = openGap;
-                return;
             }
-            new GapChanges(source, root, scratch, progress).find(reached, state, this::addInGap);
-            openGap = null;
         } catch (IOException e) {
             gap = openGap + ". " + FailureText.of(e);
         }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ZabraClient;
 import zabra.interop.server.ServerKind;
 
@@ -131,6 +133,33 @@ final class UndoAfterRestartsTest extends ThreeServers {
         String until = refusal.replaceFirst("(?s).*(--until 0x\\p{XDigit}+).*", "$1");
         assertThat(onEach("zabra undo /app zoo.cfg --yes " + until, 1)).contains("create: 4");
         assertTreeIsBack(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAccidentThatEndsAfterTheGapIsNotCalledDone(boolean beginsBefore) throws Exception {
+        fill();
+        if (beginsBefore) {
+            on(1, client -> client.delete("/app/tree/a", -1).await());
+        }
+        withoutServer(1, client -> client.delete("/app/tree/b", -1).await());
+        long[] last = new long[1];
+        on(
+                1,
+                client -> {
+                    for (String name : client.children("/app/tree").await().names()) {
+                        client.delete("/app/tree/" + name, -1).await();
+                    }
+                    client.delete("/app/tree", -1).await();
+                    last[0] = client.get("/app").await().stat().pzxid();
+                });
+        // The console prints this form.
+        String undo = "zabra undo /app/tree zoo.cfg --yes --until 0x" + Long.toHexString(last[0]);
+
+        String refusal = failing(1, undo);
+        assertThat(refusal).contains("Somebody has deleted /app/tree/b there", "Server 2 has");
+        String since = refusal.replaceFirst("(?s).*(--since 0x\\p{XDigit}+).*", "$1");
+        assertThat(onEach(undo + " " + since, 1)).contains("create: 3", "Done.");
     }
 
     /** The sample is the directory of server 1 before the undo of the first test. */
