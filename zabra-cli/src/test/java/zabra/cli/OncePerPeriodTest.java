@@ -104,6 +104,15 @@ final class OncePerPeriodTest {
     }
 
     @Test
+    void aRunWhoseWorkerIsStoppedIsNoSuccess() throws Exception {
+        RunningCommand holder = call("sleep 600 &", "--session-timeout", "10s");
+        assertThat(holder.errorLine()).contains("the lock waits for sleep");
+        holder.signal("TERM");
+        assertThat(holder.exitCode()).isNotZero();
+        assertThat(call("echo ran").end()).isEqualTo(RAN);
+    }
+
+    @Test
     void foreignDataIsNeitherTrustedNorReplaced() throws Exception {
         client.createWithParents(RECORD, "mine".getBytes(UTF_8)).await();
         Run run = call("echo ran").end();

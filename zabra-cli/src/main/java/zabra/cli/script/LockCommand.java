@@ -120,7 +120,7 @@ public final class LockCommand extends ScriptCommand {
                                             ? Duration.ZERO
                                             : wait,
                                     (_, _) -> {},
-                                    client -> exitCode(run(locked, client))));
+                                    client -> exitCode(run(locked, client, signals))));
         } catch (UserCommand.StartException e) {
             return fail(e);
         } catch (IOException e) {
@@ -133,14 +133,16 @@ public final class LockCommand extends ScriptCommand {
         }
     }
 
-    private End run(LockedCommand locked, ZabraClient client)
+    private End run(LockedCommand locked, ZabraClient client, StopSignals signals)
             throws IOException, InterruptedException {
         Duration left = wait.minusNanos(System.nanoTime() - beginNanos);
         if (period == null) {
             return locked.run(client, left, _ -> true);
         }
         OncePerPeriod once = new OncePerPeriod(client, path, period, beginNanos);
-        return once.finish(locked.run(client, left, once::begin));
+        End end = locked.run(client, left, once::begin);
+        // The signal may have stopped a worker of a command that has exited with 0.
+        return signals.isCutShort() ? end : once.finish(end);
     }
 
     private int exitCode(End end) {

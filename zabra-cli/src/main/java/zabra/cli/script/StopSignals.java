@@ -83,6 +83,10 @@ final class StopSignals implements AutoCloseable {
         }
     }
 
+    boolean isCutShort() {
+        return isCutShort;
+    }
+
     boolean hasReceivedOne() {
         return received != 0;
     }
