@@ -287,6 +287,16 @@ final class LockCommandTest {
     }
 
     @Test
+    void aScriptThatOutlivesItsStoppedStepIsNoSuccess() throws Exception {
+        String job = "trap : TERM; sh -c 'echo up; exec sleep 600'; echo finished";
+        RunningCommand command = lock("--", "sh", "-c", job);
+        assertThat(command.line()).isEqualTo("up");
+        command.signal("TERM");
+        assertThat(command.line()).isEqualTo("finished");
+        assertThat(command.exitCode()).isEqualTo(143);
+    }
+
+    @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = NEEDS_PROC)
     void aWorkerThatDoesNotEndIsAFailureAndAServiceSurvives() throws Exception {
         String job =

@@ -30,7 +30,7 @@ final class StopSignals implements AutoCloseable {
     private boolean closed;
     private volatile int received;
 
-    /** Whether a signal has come before the command's start or after its end. */
+    /** Whether a signal was passed on, or came before the command's start or after its end. */
     private volatile boolean isCutShort;
 
     StopSignals(LockedCommand locked) {
@@ -67,6 +67,7 @@ final class StopSignals implements AutoCloseable {
             isCutShort = true;
         }
         if (stage == Stage.NOT_STARTED || !hasReachedAll()) {
+            isCutShort = true;
             locked.terminate();
         }
     }
