@@ -195,6 +195,18 @@ class ConsoleHistoryTest {
     }
 
     @Test
+    void endsAtAGapInWhichRulesCameAndWent() throws Throwable {
+        ann("create", "/a", "secret");
+        miss(() -> {
+            access("apply", "protect /a");
+            assertThat(Run.of("set", "/a", "public", "--local", config()).code()).isZero();
+            assertThat(Run.of("access", "revert", config()).code()).isZero();
+        });
+
+        assertThat(history(anybody, "/a")).isEmpty();
+    }
+
+    @Test
     void listsEachChangeOnceAcrossSnapshots() throws Exception {
         ann("create", "/a", "0");
         IntStream.rangeClosed(1, 30).forEach(count -> ann("set", "/a", "" + count));

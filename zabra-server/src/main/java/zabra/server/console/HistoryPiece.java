@@ -11,6 +11,7 @@ import zabra.peer.access.TreeRules;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.OpCode;
+import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.Txn;
 import zabra.server.data.history.Change;
@@ -59,7 +60,6 @@ final class HistoryPiece {
     private boolean hasStart;
 
     private boolean hasSearchedRules;
-    private boolean hasDeletedRules;
     private boolean ephemeral;
 
     /** How often the ACL of the znode has changed; -1 while the znode does not exist. */
@@ -128,16 +128,22 @@ final class HistoryPiece {
         if (!sameAcl && !maySee(NOBODY)) {
             hideEarlierChanges();
         }
-        if (!question.administrator()) {
-            readRules();
-            Optional<SnapshotZnode> after =
-                    SnapshotZnode.find(files.snapshotDisk(), state, StoredAccess.PATH, pace);
-            if (differForZnode(
-                    hasDeletedRules ? TreeRules.NONE : knownRules(),
-                    rulesIn(after.map(SnapshotZnode::data).orElse(null)))) {
-                hideEarlierChanges();
-            }
+        if (!question.administrator() && mayHaveLaterRules(state)) {
+            hideEarlierChanges();
         }
+    }
+
+    /** Equal rules on both sides of a gap prove nothing, because others may have come and gone. */
+    private boolean mayHaveLaterRules(DataFile state) throws IOException {
+        Optional<SnapshotZnode> stored =
+                SnapshotZnode.find(files.snapshotDisk(), state, StoredAccess.PATH, pace);
+        if (stored.isPresent()) {
+            return stored.get().mzxid() > lastZxid;
+        }
+        return SnapshotZnode.find(
+                        files.snapshotDisk(), state, Paths.parent(StoredAccess.PATH), pace)
+                .map(parent -> parent.pzxid() > lastZxid)
+                .orElse(true);
     }
 
     private boolean searchLog(Position end) throws IOException {
@@ -184,7 +190,6 @@ final class HistoryPiece {
         TreeRules before = creates ? TreeRules.NONE : knownRules();
         rules.apply(change);
         TreeRules after = change.kind() == Change.Kind.DELETE ? TreeRules.NONE : knownRules();
-        hasDeletedRules = change.kind() == Change.Kind.DELETE;
         if (!knowsOld || differForZnode(before, after)) {
             rulesChangedMillis = change.txn().timeMillis();
             hideEarlierChanges();
@@ -205,10 +210,7 @@ final class HistoryPiece {
     }
 
     private TreeRules knownRules() {
-        return rulesIn(rules.data());
-    }
-
-    private static TreeRules rulesIn(@Nullable Slice data) {
+        Slice data = rules.data();
         return TreeRules.of(data == null ? null : data.toByteArray(), 0);
     }
 

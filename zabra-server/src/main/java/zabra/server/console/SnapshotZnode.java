@@ -19,7 +19,13 @@ import zabra.storage.StoredHistory.DataFile;
 
 /** One znode of a snapshot. The search for it keeps nothing else of the snapshot in memory. */
 record SnapshotZnode(
-        @Nullable Slice data, List<Acl> acl, boolean ephemeral, long czxid, int aversion) {
+        @Nullable Slice data,
+        List<Acl> acl,
+        boolean ephemeral,
+        long czxid,
+        long mzxid,
+        long pzxid,
+        int aversion) {
     private static final long OPEN_ACL_KEY = -1;
 
     /**
@@ -53,6 +59,8 @@ record SnapshotZnode(
                                 known,
                                 search.ephemeral,
                                 search.czxid,
+                                search.mzxid,
+                                search.pzxid,
                                 search.aversion));
     }
 
@@ -68,6 +76,8 @@ record SnapshotZnode(
         private boolean found;
         private long aclKey;
         private long czxid;
+        private long mzxid;
+        private long pzxid;
         private int aversion;
         private boolean ephemeral;
         private @Nullable Slice data;
@@ -105,6 +115,8 @@ record SnapshotZnode(
             found = true;
             aclKey = znode.aclKey;
             czxid = znode.czxid;
+            mzxid = znode.mzxid;
+            pzxid = znode.pzxid;
             aversion = znode.aversion;
             ephemeral = EphemeralOwner.session(znode.ephemeralOwner, true) != 0;
             if (znode.dataLength >= 0) {
