@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * quarter of a period before the time at which the next call is expected.
  *
  * @param start when the first call of this period came, or was expected
- * @param lastCall when the latest call came, whether or not it ran the job
+ * @param lastCall when the latest call came, whether or not it ran the job, or a long run ended
  * @param lastRun when the job last began to run
  * @param isDone whether that run has succeeded
  */
@@ -49,8 +49,10 @@ record JobPeriod(long start, long lastCall, long lastRun, boolean isDone) {
         return new JobPeriod(next, Math.max(call, lastCall), done ? lastRun : now, done);
     }
 
-    JobPeriod done() {
-        return new JobPeriod(start, lastCall, lastRun, true);
+    /** A long run may have turned calls away, so its time does not count as a silence. */
+    JobPeriod done(long runMillis, long length) {
+        long end = runMillis >= length / 2 ? lastRun + runMillis : lastCall;
+        return new JobPeriod(start, Math.max(lastCall, end), lastRun, true);
     }
 
     byte[] bytes() {

@@ -42,6 +42,7 @@ public final class OncePerPeriod {
     private final long callNanos;
     private @Nullable Grant grant;
     private @Nullable JobPeriod period;
+    private long runNanos;
 
     /**
      * @param callNanos the {@link System#nanoTime} at which the call began
@@ -61,6 +62,7 @@ public final class OncePerPeriod {
         grant = held;
         JobPeriod next = whileHeld(() -> store(readTime().periodAfter(read(), lengthMillis)));
         period = next;
+        runNanos = System.nanoTime();
         return !next.isDone();
     }
 
@@ -70,8 +72,10 @@ public final class OncePerPeriod {
             return new End.Skipped();
         }
         if (end instanceof End.Exited(int code) && code == 0) {
+            long runMillis = Duration.ofNanos(System.nanoTime() - runNanos).toMillis();
             try {
-                whileHeld(() -> store(Objects.requireNonNull(period).done()));
+                whileHeld(
+                        () -> store(Objects.requireNonNull(period).done(runMillis, lengthMillis)));
             } catch (ClientException e) {
                 return new End.Lost(
                         "the command has succeeded, but may run again in this period, because the"
@@ -82,7 +86,7 @@ public final class OncePerPeriod {
         return end;
     }
 
-    /** That call reports its own failure. A holder from an earlier period does not count. */
+    /** Whether the holder runs the job of this period. If that run fails, the holder reports it. */
     private boolean hasAnotherCallBegun() throws IOException, InterruptedException {
         Time time;
         try {

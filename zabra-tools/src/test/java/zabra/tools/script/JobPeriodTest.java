@@ -11,12 +11,15 @@ final class JobPeriodTest {
     private static final long HOUR = 60 * MINUTE;
 
     private JobPeriod stored;
+    private long runMillis;
 
     /** Returns whether the call runs the job. */
     private boolean call(long came, long gotLock, boolean succeeds) {
         JobPeriod next =
                 stored == null ? JobPeriod.first(came, gotLock) : stored.after(came, gotLock, HOUR);
-        stored = JobPeriod.parse((succeeds ? next.done() : next).bytes()).orElseThrow();
+        stored =
+                JobPeriod.parse((succeeds ? next.done(runMillis, HOUR) : next).bytes())
+                        .orElseThrow();
         return !next.isDone();
     }
 
@@ -61,6 +64,22 @@ final class JobPeriodTest {
             LongStream minutes = LongStream.range(hour * 60, hour * 60 + 60);
             assertThat(runs(minutes.map(minute -> minute * MINUTE + 1))).isOne();
         }
+    }
+
+    @Test
+    void aLongJobThatTurnsCallsAwayRunsOnceAnHour() {
+        int runs = 0;
+        for (long minute = 0; minute < 100 * 60 - 15; minute++) {
+            runMillis = 50 * MINUTE;
+            if (stored != null && stored.after(minute * MINUTE, minute * MINUTE, HOUR).isDone()) {
+                runMillis = 0;
+            }
+            if (call(minute * MINUTE)) {
+                runs++;
+                minute += 50;
+            }
+        }
+        assertThat(runs).isEqualTo(100);
     }
 
     @Test
