@@ -14,8 +14,8 @@ import zabra.tools.script.Posix;
 
 /**
  * Handles the signals that would end the JVM, until {@link #close}. A terminal or systemd signals
- * all processes, and then the command must not get a second signal. An idle shell beside the
- * command shows that case, because it ends.
+ * all processes, and then the command must not get a second signal. This class starts an idle shell
+ * to tell that case: if the shell has ended, the signal has gone to all.
  */
 final class StopSignals implements AutoCloseable {
     private static final int SIGNALLED = 128;
@@ -66,7 +66,9 @@ final class StopSignals implements AutoCloseable {
         if (stage != Stage.RUNNING) {
             isCutShort = true;
         }
-        if (stage == Stage.NOT_STARTED || !hasReachedAll()) {
+        // A terminal signals only one process group. systemd sends its SIGTERM to all groups.
+        boolean missesCommand = number != Posix.SIGTERM && locked.hasOwnGroup();
+        if (stage == Stage.NOT_STARTED || missesCommand || !hasReachedAll()) {
             isCutShort = true;
             locked.terminate();
         }
@@ -97,7 +99,8 @@ final class StopSignals implements AutoCloseable {
      * tell that from an exit code. Otherwise returns the exit code.
      */
     int end(int code) {
-        int signal = isCutShort && code == 0 ? received : code - SIGNALLED;
+        boolean hasNoOwnResult = code == 0 || code == SIGNALLED + Posix.SIGTERM;
+        int signal = isCutShort && hasNoOwnResult ? received : code - SIGNALLED;
         if (!hasReceivedOne() || !NUMBERS.containsValue(signal)) {
             return code;
         }

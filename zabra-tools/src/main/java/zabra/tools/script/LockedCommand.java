@@ -59,6 +59,7 @@ public final class LockedCommand {
     private final Consumer<String> warnings;
     private final Thread runner = Thread.currentThread();
     private volatile Stage stage = Stage.NOT_STARTED;
+    private volatile long commandPid;
     private @Nullable WatchdogProcess running;
 
     public LockedCommand(String path, UserCommand command, Consumer<String> warnings) {
@@ -123,6 +124,12 @@ public final class LockedCommand {
 
     public Stage stage() {
         return stage;
+    }
+
+    /** Whether the running command has left the caller's process group, as {@code timeout} does. */
+    public boolean hasOwnGroup() {
+        int group = stage == Stage.RUNNING ? Posix.call("getpgid", commandPid) : -1;
+        return group > 0 && group != Posix.call("getpgid", 0);
     }
 
     private synchronized void start(Grant grant, WatchdogProcess watchdog)
@@ -207,7 +214,8 @@ public final class LockedCommand {
                 case NOT_STARTED ->
                         throw command.failure((int) message.number(0), message.values().getLast());
                 case STARTED -> {
-                    processes.setCommand(message.number(0));
+                    commandPid = message.number(0);
+                    processes.setCommand(commandPid);
                     stage = Stage.RUNNING;
                 }
                 case WAITING -> {
