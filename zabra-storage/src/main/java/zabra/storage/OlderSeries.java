@@ -22,13 +22,13 @@ public record OlderSeries(long number, End end, long next) {
     private static final Pattern NAME =
             Pattern.compile("older-(\\d{1,18})-(to|cut)-" + ZXID + "-next-" + ZXID + "\\.(.+)");
 
-    /** This empty file gives an installation its prefix, also after a crash. */
+    /** After a crash, the start reads the prefix from the name of this empty file. */
     private static final String MARK = "begun";
 
     /**
-     * How much of a server's history a received state continues.
+     * The last transaction of the old files that the received state also has.
      *
-     * @param zxid no later transaction is known to be in the state
+     * @param zxid the ensemble may have dropped each later transaction
      * @param isLast whether the log ends there
      */
     public record End(long zxid, boolean isLast) {

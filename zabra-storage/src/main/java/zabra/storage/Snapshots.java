@@ -474,7 +474,7 @@ public final class Snapshots {
             if (copying) {
                 UnfinishedCopy.beginKept(snapshots);
             }
-            // A script that purges by the names of the files leaves series that nobody reads.
+            // Deletes the series whose next snapshot is gone. A user's purge script leaves those.
             purgeSeriesBefore(0);
             OlderSeries.prepare(snapshots, logs, continued, zxid);
             snapshots.rename(temporary, StorageNames.received(zxid, compression));

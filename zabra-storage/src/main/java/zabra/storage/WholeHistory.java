@@ -16,8 +16,8 @@ import zabra.storage.StorageNames.Named;
  * knows only the names of the files.
  *
  * <p>Invariant: it shows no transaction that the ensemble may have dropped. So a series ends at its
- * own end, and at the end of each later series. And a series counts only while the later files have
- * the state that replaced it: ZooKeeper may have replaced or purged that state.
+ * own end, and at the end of each later series. A series is hidden if the snapshot that replaced
+ * the series is gone, because ZooKeeper may have installed another history since.
  */
 final class WholeHistory {
     /**
@@ -29,7 +29,7 @@ final class WholeHistory {
     record Shown(File file, long last, long neededBefore) {}
 
     /**
-     * The present files, or one series, from the oldest snapshot that their log follows.
+     * The present files, or one series, with the oldest snapshot after which its log is whole.
      *
      * @param lastLog empty for the present files
      */

@@ -93,7 +93,7 @@ public final class Connections {
                             listener.onState(state, reason);
                         });
         try (ZabraClient client = builder.connect()) {
-            // The first request then waits for the last part of the time, and names the cause.
+            // The first request waits for the rest of the time, and its failure names the cause.
             awaitServer(answered, patience.minus(Connector.ELECTION).toMillis(), connector);
             return run(connector, client, work);
         }

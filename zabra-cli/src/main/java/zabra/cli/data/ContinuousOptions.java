@@ -100,7 +100,8 @@ final class ContinuousOptions {
         String supervise = once || dryRun ? null : System.getenv(Supervisor.VARIABLE);
         boolean supervised = Supervisor.CHILD.equals(supervise);
         if (!supervised) {
-            // This line also reads the time zones, whose file an update of Java may remove.
+            // The date in this note loads the time zones now, before an update of Java removes
+            // them.
             notes.accept(
                     key.namesKey()
                             ? "The backup is encrypted"

@@ -40,10 +40,12 @@ public final class SnapshotSchedule {
     /** Refused writes cause no snapshot before their log has at least half of this size. */
     private static final long REFUSED_BYTES_MIN = 16L << 20;
 
-    /** A snapshot pays when the work of the log is half to all of this part of the tree's work. */
+    /**
+     * A snapshot pays when a start needs about this share of the tree's loading time for the log.
+     */
     private static final double LOG_SHARE = 0.6;
 
-    /** A start reads so many bytes in the time that it needs for one znode or transaction. */
+    /** The unit of work is a start's time for one znode, one transaction, or so many bytes. */
     private static final int BYTES_PER_WORK = 1024;
 
     private final SnapshotPort port;

@@ -237,7 +237,9 @@ final class StateComparison {
         return changes;
     }
 
-    /** Before the first reconfig, each server gives the members a zxid that no transaction has. */
+    /**
+     * No digest covers the members. A zxid with the counter 0 means that no reconfig has set them.
+     */
     private boolean hasLastReconfig(DataTree own, DataTree received) {
         long reconfig = own.find(CONFIG, view) ? view.mzxid() : 0;
         return Zxid.counter(reconfig) == 0

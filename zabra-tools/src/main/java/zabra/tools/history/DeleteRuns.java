@@ -225,7 +225,8 @@ final class DeleteRuns {
         boolean meant =
                 path.equals(root)
                         && until.equals(new Moment(Moment.Kind.ZXID, delete.txn().zxid()));
-        // The search ends here, and so cannot see the end of the last session of a loop.
+        // The search ends at this delete. The session counts as closed, because its close comes
+        // later.
         writer.deleter.closed |= meant;
         writer.run =
                 DeleteRun.join(

@@ -48,7 +48,7 @@ public final class OtherLogs {
     }
 
     private static String line(MemberStatus server, LogSpan span, long nowMillis) {
-        return "Server %s has the log after %s (%s) until %s. Run the command there for that time."
+        return "Server %s has the log after %s (%s) until %s. If the accident lies in that time, run the command there."
                 .formatted(
                         server.name(),
                         Zxid.toString(span.after()),

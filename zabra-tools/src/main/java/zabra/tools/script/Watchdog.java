@@ -42,7 +42,8 @@ final class Watchdog {
                 defaultSignals.add(signal);
             }
         }
-        // The first JVM has replaced what the caller chose for these two.
+        // zabra's JVM handles these two signals, so the argument says whether the caller ignored
+        // them.
         ignore(Posix.SIGQUIT, args[2].contains("QUIT"));
         ignore(Posix.SIGPIPE, args[2].contains("PIPE"));
     }
@@ -179,7 +180,8 @@ final class Watchdog {
                         + " running. "
                         + result
                         + ". Let the command wait for a worker, and start a service with: env -u "
-                        + CommandProcesses.MARKS);
+                        + CommandProcesses.MARKS
+                        + " PROGRAM");
     }
 
     private boolean usesNohup(long pid) {

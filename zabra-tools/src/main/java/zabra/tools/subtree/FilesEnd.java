@@ -71,8 +71,8 @@ final class FilesEnd {
                         .map(gap ->
                                 gap
                                         + ". The changes there count as those of other sessions. If"
-                                        + " an earlier undo ran in that time, what the application"
-                                        + " has deleted since comes back again");
+                                        + " somebody ran this undo in the gap, the jobs that were"
+                                        + " finished since then return again");
         return Stream.concat(ofGaps, ofEnd().stream()).toList();
     }
 
