@@ -92,7 +92,7 @@ public final class DiskRoom {
         this.damaged = damaged;
     }
 
-    /** Without options, as at first, nothing is deleted, and the log never waits. */
+    /** Without options, as at first, only older series are deleted, and the log never waits. */
     public void change(Optional<Options> next) {
         options = next;
         leftWithoutRoom = List.of();
@@ -247,6 +247,9 @@ public final class DiskRoom {
             try {
                 return call.call();
             } catch (IOException e) {
+                if (options.isEmpty() && NoRoomException.isCauseOf(e) && deleteSeries(e)) {
+                    continue;
+                }
                 if (options.isEmpty() || !NoRoomException.isCauseOf(e)) {
                     throw e;
                 }
@@ -257,6 +260,17 @@ public final class DiskRoom {
                 }
             }
         }
+    }
+
+    /** Returns false if no older series is left. */
+    private boolean deleteSeries(IOException lack) throws IOException {
+        int deleted = files.purgeOldestOfSeries();
+        if (deleted > 0) {
+            warnings.accept(
+                    "A write has failed (%s), so the server has deleted %d files named older-*, which only an undo reads"
+                            .formatted(FailureText.of(lack), deleted));
+        }
+        return deleted > 0;
     }
 
     private static boolean giveWay(Volume volume) throws IOException {

@@ -663,6 +663,24 @@ public final class Snapshots {
         return count;
     }
 
+    /** Deletes the oldest snapshot of the older series with its logs, and no present file. */
+    int purgeOldestOfSeries() throws IOException {
+        lock.lock();
+        try {
+            for (StorageNames.Named next :
+                    new WholeHistory(snapshots, logs).snapshots().reversed()) {
+                int count = purgeSeriesBefore(next.zxid());
+                if (count > 0) {
+                    room.filesChanged();
+                    return count;
+                }
+            }
+            return 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private int purgeSeriesBefore(long oldestKept) throws IOException {
         List<String> oldSnapshots = new ArrayList<>();
         List<String> oldLogs = new ArrayList<>();

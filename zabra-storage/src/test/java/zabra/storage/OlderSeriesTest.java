@@ -194,6 +194,23 @@ class OlderSeriesTest {
     }
 
     @Test
+    void aFullDiskCostsTheSeriesAlsoIfThePurgeIsOff() throws IOException {
+        install(20, new End(9, true));
+        Histories.write(logs, SMALL, 21, 22);
+        snapshot(22);
+        logs.setCapacity(logs.list().stream().mapToLong(logs::usedBytes).sum());
+        Disk checked = files().room().forLog();
+
+        Histories.write(checked, SMALL, 23, 23);
+        assertThat(shownSnapshots()).doesNotContain(0L).contains(20L, 22L);
+
+        assertThatThrownBy(() -> Histories.write(checked, SMALL, 24, 100_000))
+                .isInstanceOf(IOException.class);
+        assertThat(shownSnapshots()).containsExactly(20L, 22L);
+        assertThat(shownTransactions()).startsWith(21L, 22L, 23L);
+    }
+
+    @Test
     void aDirectoryWithoutRoomForTheLongerNamesStillGetsTheState() throws IOException {
         Disk full =
                 new DelegatingDisk(logs) {
