@@ -17,13 +17,13 @@ public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
     public record DataFile(String name, long zxid) {}
 
     /**
-     * A part of the log that has a snapshot at its beginning. The times are those of the files.
+     * A part of the log that has a snapshot at its beginning.
      *
      * @param after the zxid of that snapshot
+     * @param beginMillis when the server wrote that snapshot
      * @param last its last transaction; {@link Long#MAX_VALUE} for the log that the server writes
-     * @param endMillis {@link Long#MAX_VALUE} for that log
      */
-    public record Span(long after, long beginMillis, long last, long endMillis) {}
+    public record Span(long after, long beginMillis, long last) {}
 
     /** The present log, and each older series; the newest first. It reads no file. */
     public List<Span> spans() throws IOException {
@@ -35,10 +35,7 @@ public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
                         new Span(
                                 part.snapshot().zxid(),
                                 all.snapshotDisk.modifiedMillis(part.snapshot().name()),
-                                part.last(),
-                                part.lastLog().isEmpty()
-                                        ? Long.MAX_VALUE
-                                        : all.logDisk.modifiedMillis(part.lastLog().get().name())));
+                                part.last()));
             } catch (NoSuchFileException purged) {
                 break;
             }

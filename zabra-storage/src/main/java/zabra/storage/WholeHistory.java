@@ -28,12 +28,8 @@ final class WholeHistory {
      */
     record Shown(File file, long last, long neededBefore) {}
 
-    /**
-     * The present files, or one series, with the oldest snapshot after which its log is whole.
-     *
-     * @param lastLog empty for the present files
-     */
-    record Part(Named snapshot, long last, Optional<Named> lastLog) {}
+    /** The present files, or one series, with the oldest snapshot after which its log is whole. */
+    record Part(Named snapshot, long last) {}
 
     private final List<File> stored;
     private final List<String> snapshotNames;
@@ -55,7 +51,7 @@ final class WholeHistory {
                         .toList();
         List<Named> later = StorageNames.snapshots(snapshotNames);
         oldestFollowed(later, StorageNames.logs(logNames))
-                .ifPresent(oldest -> parts.add(new Part(oldest, Long.MAX_VALUE, Optional.empty())));
+                .ifPresent(oldest -> parts.add(new Part(oldest, Long.MAX_VALUE)));
         long last = Long.MAX_VALUE;
         long next = Long.MAX_VALUE;
         for (OlderSeries series : newestFirst()) {
@@ -94,8 +90,7 @@ final class WholeHistory {
         }
         oldestFollowed(snapshots, logs)
                 .filter(oldest -> oldest.zxid() < last && !logs.isEmpty())
-                .ifPresent(
-                        oldest -> parts.add(new Part(oldest, last, Optional.of(logs.getLast()))));
+                .ifPresent(oldest -> parts.add(new Part(oldest, last)));
         boolean isWhole = series.end().isLast() && last == series.end().zxid();
         long cut = isWhole ? Long.MAX_VALUE : last;
         long end = last;

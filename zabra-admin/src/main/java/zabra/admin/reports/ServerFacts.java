@@ -87,17 +87,14 @@ public record ServerFacts(
      * A part of a server's log.
      *
      * @param after the zxid of the snapshot at its beginning
-     * @param end empty for the log that the server writes
+     * @param last its last transaction; empty for the log that the server writes
      */
-    public record LogSpan(long after, long beginAgeMillis, Optional<End> end) {
+    public record LogSpan(long after, long beginAgeMillis, Optional<Long> last) {
         /** A server tells only so many of its newest parts. */
         public static final int COUNT_MAX = 20;
 
-        /** The last transaction. */
-        public record End(long zxid, long ageMillis) {}
-
         public boolean has(long zxid) {
-            return after < zxid && end.filter(last -> last.zxid < zxid).isEmpty();
+            return after < zxid && zxid <= last.orElse(Long.MAX_VALUE);
         }
     }
 

@@ -65,11 +65,15 @@ public record UndoReach(long millis, String source) {
         return best;
     }
 
-    /** How far the store of a server's backup reaches; empty if a restore would not take it. */
+    /**
+     * How far the store of a server's backup reaches; empty unless that backup has just checked the
+     * store.
+     */
     public static Optional<UndoReach> ofBackup(MemberStatus server, List<MemberStatus> servers) {
         return server.facts()
                 .flatMap(facts -> facts.evidence().store())
-                .filter(ServerFacts.Store::restorable)
+                .filter(store ->
+                        store.restorable() && store.ageMillis() <= ServerFacts.EVIDENCE_MILLIS_MAX)
                 .flatMap(ServerFacts.Store::reachMillis)
                 .map(millis -> new UndoReach(millis, "the backup of " + nameOf(server, servers)));
     }

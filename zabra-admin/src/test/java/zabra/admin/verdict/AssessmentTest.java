@@ -555,9 +555,7 @@ final class AssessmentTest {
     /** Each transaction is one minute older than the next, and transaction 100 is of now. */
     private static LogSpan span(long after, long last) {
         return new LogSpan(
-                after,
-                (100 - after) * 60_000,
-                Optional.of(new LogSpan.End(last, (100 - last) * 60_000)).filter(_ -> last < 100));
+                after, (100 - after) * 60_000, Optional.of(last).filter(_ -> last < 100));
     }
 
     private Optional<UndoReach> reach() {
@@ -575,6 +573,9 @@ final class AssessmentTest {
         assertThat(reach()).contains(new UndoReach(29 * 60_000, "the files of server 2"));
 
         server(3).store = Optional.of(new ServerFacts.Store(true, 0, Optional.of(9_000_000L)));
+        assertThat(reach()).contains(new UndoReach(9_000_000, "the backup of server 3"));
+
+        server(1).store = Optional.of(new ServerFacts.Store(true, 60_001, Optional.of(9_900_000L)));
         assertThat(reach()).contains(new UndoReach(9_000_000, "the backup of server 3"));
 
         server(3).backup = Optional.of(new Backup(30 * 60_000, true));

@@ -43,22 +43,15 @@ public final class OtherLogs {
     }
 
     private static boolean covers(StoredHistory.Span own, LogSpan other) {
-        return own.after() <= other.after()
-                && other.end().map(LogSpan.End::zxid).orElse(Long.MAX_VALUE) <= own.last();
+        return own.after() <= other.after() && other.last().orElse(Long.MAX_VALUE) <= own.last();
     }
 
     private static String line(MemberStatus server, LogSpan span, long nowMillis) {
-        return "Server %s has the log after %s (%s) until %s. If the accident lies in that time, run the command there."
+        return "Server %s has the log after %s (a snapshot of %s) until %s. If the accident lies in that time, run the command there."
                 .formatted(
                         server.name(),
                         Zxid.toString(span.after()),
                         Dates.ISO.text(nowMillis - span.beginAgeMillis()),
-                        span.end()
-                                .map(end ->
-                                        Zxid.toString(end.zxid())
-                                                + " ("
-                                                + Dates.ISO.text(nowMillis - end.ageMillis())
-                                                + ")")
-                                .orElse("now"));
+                        span.last().map(Zxid::toString).orElse("now"));
     }
 }

@@ -262,12 +262,8 @@ public final class OwnFacts {
                                 new LogSpan(
                                         span.after(),
                                         Math.max(0, now - span.beginMillis()),
-                                        span.last() == Long.MAX_VALUE
-                                                ? Optional.empty()
-                                                : Optional.of(
-                                                        new LogSpan.End(
-                                                                span.last(),
-                                                                now - span.endMillis()))))
+                                        Optional.of(span.last())
+                                                .filter(last -> last < Long.MAX_VALUE)))
                         .toList();
     }
 
