@@ -23,6 +23,9 @@ public final class BackupNotice {
     /** A server logs each word that it refuses. */
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(10);
 
+    /** A server that stops or starts also gives no answer, but not so often in a row. */
+    private static final int REFUSALS_BEFORE_PAUSE = 5;
+
     /** Sends a four-letter word to the server, if that is Zabra, and returns the answer. */
     public interface Channel {
         String ask(String word) throws IOException, InterruptedException;
@@ -37,6 +40,7 @@ public final class BackupNotice {
     private final boolean continuous;
     private final InstantSource clock;
     private Instant next = Instant.MIN;
+    private int refusals;
 
     public BackupNotice(Channel server, boolean continuous, InstantSource clock) {
         this.server = server;
@@ -77,9 +81,10 @@ public final class BackupNotice {
                     OwnWord.backupNotice(
                             Operations.NOTE_BACKUP.with(
                                     new ServerFacts.Backup(ageMillis, continuous)));
-            if (!server.ask(word).equals(OwnWord.NOTED)) {
+            refusals = server.ask(word).equals(OwnWord.NOTED) ? 0 : refusals + 1;
+            if (refusals >= REFUSALS_BEFORE_PAUSE) {
                 next = now.plus(PAUSE_AFTER_REFUSAL);
-            } else if (store.isPresent()) {
+            } else if (refusals == 0 && store.isPresent()) {
                 server.ask(OwnWord.backupNotice(Operations.NOTE_STORE.with(store.get())));
                 Optional<Long> reach = store.get().reachMillis();
                 if (reach.isPresent()) {
