@@ -201,7 +201,7 @@ class OlderSeriesTest {
         logs.setCapacity(logs.list().stream().mapToLong(logs::usedBytes).sum());
         Disk checked = files().room().forLog();
 
-        Histories.write(checked, SMALL, 23, 23);
+        Histories.write(checked, new TxnLogOptions(0, 0, true), 23, 23);
         assertThat(shownSnapshots()).doesNotContain(0L).contains(20L, 22L);
 
         assertThatThrownBy(() -> Histories.write(checked, SMALL, 24, 100_000))
