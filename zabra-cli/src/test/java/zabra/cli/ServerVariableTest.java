@@ -67,13 +67,19 @@ final class ServerVariableTest {
         assertThat(run.err()).doesNotContain("ZABRA_SERVER");
     }
 
+    @Test
+    void aLockWithoutATerminalPrintsNothing() throws Exception {
+        Run run = run(address, "lock /lock -- true");
+        assertThat(run.err()).isEmpty();
+        assertThat(run.code()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "create /b",
                 "set /a x",
                 "delete /none",
-                "lock /lock -- true",
                 "shell ls /",
                 "import export --to /copy --yes",
                 "undo /a --from data --dry-run",

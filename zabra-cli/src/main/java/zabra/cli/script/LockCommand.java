@@ -108,7 +108,10 @@ public final class LockCommand extends ScriptCommand {
         }
         LockedCommand locked =
                 new LockedCommand(path, userCommand(words).orElseThrow(), report::warn);
-        connection.announce();
+        // Cron mails any output.
+        if (report.canAsk()) {
+            connection.announce();
+        }
         StopSignals signals = new StopSignals(locked);
         try (signals) {
             return signals.end(
