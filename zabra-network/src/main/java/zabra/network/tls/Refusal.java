@@ -23,6 +23,10 @@ import zabra.protocol.CertificateHosts;
  * @param text completes "Refused 10.1.2.3:4711: "
  */
 record Refusal(Kind kind, String text) {
+    private static final String FOR_BORING_SSL =
+            ". BoringSSL takes no P-521, Ed25519 or RSA-PSS key; for such a key, set"
+                    + " tls.boringSsl=false";
+
     enum Kind {
         PLAIN_TEXT,
         NO_CERTIFICATE,
@@ -101,7 +105,10 @@ record Refusal(Kind kind, String text) {
                             + caller
                             + " a certificate that is signed by an authority in this server's trust"
                             + " store"
-                            + caller.withoutCertificate());
+                            + caller.withoutCertificate()
+                            + (has(lower, "peer_did_not_return_a_certificate")
+                                    ? FOR_BORING_SSL
+                                    : ""));
         }
         if (has(lower, "protocol version", "client requested protocol", "unsupported_protocol")) {
             return new Refusal(
