@@ -125,7 +125,7 @@ final class EveryOperationTest {
                         ? Operations.NOTE_FLAGS.with(NextFlags.NONE)
                         : new Call<>(operation, ARGUMENTS.get(operation.arguments().syntax()));
         String found = call.arguments().equals("/0x7") ? "NONODE" : "ok";
-        String forLocalUser = operation.path().matches("/backup|/store") ? "refused" : found;
+        String forLocalUser = operation.path().matches("/backup|/store|/reach") ? "refused" : found;
         String forAnn = operation.path().equals("/next-flags") ? "refused" : forLocalUser;
         String forEve = FOR_STRANGERS.contains(operation.path()) ? "ok" : "refused";
 

@@ -72,6 +72,7 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                 .ifPresent(found::add);
         store.ifPresent(found::add);
         UndoReach.of(servers)
+                .filter(_ -> facts().count() > servers.size() / 2)
                 .map(reach ->
                         FindingKind.UNDO_REACH.fine(
                                 "An undo reaches back %s, with %s."

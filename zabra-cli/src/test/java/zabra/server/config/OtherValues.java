@@ -31,6 +31,7 @@ public final class OtherValues {
                     "last-resort",
                     "gz",
                     "JKS",
+                    "OPENSSL",
                     "RULE:[1:other]");
     private static final List<String> TEXTS =
             List.of(
